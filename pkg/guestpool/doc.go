@@ -6,7 +6,8 @@
 // others in turns.
 //
 // A guest that hangs would delay the answers of the other guests in its batch. After a batch that ended without an answer, its guests are
-// read one by one until they answer.
+// read one by one until they answer. While a node is down, the failover cluster may take minutes for its answers. One member then gets that
+// much time, in its own batch.
 //
 // If a guest refuses the password of a local account, the operator tries it a few more times within minutes, because PowerShell Direct
 // sometimes refuses a correct password for a moment. Then it stops, because Windows would lock the account. It tries again after the

@@ -11,7 +11,11 @@ import (
 )
 
 func TestFacts(t *testing.T) {
-	t.Run("cluster-query-hangs", clusterQueryHangs)
+	t.Run("cluster-query-hangs", func(t *testing.T) {
+		t.Run("no answer", clusterQueryHangs)
+		t.Run("an answer after minutes", clusterQueryIsSlow)
+		t.Run("a restart since the last answer", nodeIsOutdated)
+	})
 	t.Run("psdirect-handshake-errors", handshakeErrors)
 }
 
@@ -49,10 +53,83 @@ func clusterQueryHangs(t *testing.T) {
 			t.Errorf("after minutes without an answer, the cluster is still %+v", c)
 		}
 		b.with(func() { b.guests["a"].clusterHangs, b.guests["c"].clusterHangs = false, false })
-		pass(2 * time.Minute)
+		pass(6 * time.Minute) // the question that hangs has five minutes
 		if b.pool.Latest("sql").Cluster == nil {
 			t.Error("the state of the cluster is still unknown")
 		}
+	})
+}
+
+// The operator follows a failover cluster whose answers take minutes, also if it has never seen that cluster before.
+func clusterQueryIsSlow(t *testing.T) {
+	for name, known := range map[string]bool{"known before": true, "after a start of the operator": false} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(_ *testing.T, b *bench) {
+				b.sql()
+				b.up("c", "SQL-C", "hv01")
+				b.form("a", "b", "c")
+				if known {
+					b.set("sql", false, "a", "b", "c")
+				}
+				slowly := func(takes time.Duration, owner string) {
+					b.with(func() {
+						for _, w := range b.guests {
+							w.clusterTakes, w.roles = takes, []string{owner}
+						}
+					})
+				}
+				roles := func() (states []string) {
+					if c := b.pool.Latest("sql").Cluster; c != nil {
+						for _, g := range c.Groups {
+							states = append(states, g.State+" on "+g.OwnerNode)
+						}
+					}
+					return states
+				}
+				b.with(func() { b.guests["b"].state = "Off" })
+				slowly(271*time.Second, "SQL-A")
+				b.set("sql", false, "a", "b", "c")
+				pass(7 * time.Minute)
+				b.expect("the role", []string{"Online on SQL-A"}, roles())
+
+				slowly(271*time.Second, "SQL-C")
+				for range 20 {
+					pass(time.Minute)
+					b.expect("known roles", 1, len(roles()))
+				}
+				b.expect("the role after its move", []string{"Online on SQL-C"}, roles())
+
+				slowly(0, "SQL-A")
+				pass(6 * time.Minute)
+				slowly(0, "SQL-C")
+				b.poll()
+				b.expect("the role at the next poll once the answers are fast", []string{"Online on SQL-C"}, roles())
+			})
+		})
+	}
+}
+
+// The last answer says that a node is up, but its Windows has restarted since, between two polls.
+func nodeIsOutdated(t *testing.T) {
+	bubble(t, func(_ *testing.T, b *bench) {
+		b.sql()
+		b.form("a", "b")
+		b.set("sql", false, "a", "b")
+		outdated := func() []bool {
+			first, _ := b.pool.Latest("sql").Member("a")
+			second, _ := b.pool.Latest("sql").Member("b")
+			return []bool{first.NodeOutdated, second.NodeOutdated}
+		}
+		b.expect("at first", []bool{false, false}, outdated())
+		b.with(func() {
+			b.guests["b"].state, b.guests["a"].clusterTakes, b.guests["b"].clusterTakes = "Off", 2*time.Minute, 2*time.Minute
+		})
+		b.set("sql", false, "a", "b")
+		b.with(func() { b.guests["b"].state = "Running" })
+		b.poll()
+		b.expect("after the restart", []bool{false, true}, outdated())
+		pass(5 * time.Minute)
+		b.expect("after the next answer", []bool{false, false}, outdated())
 	})
 }
 

@@ -65,6 +65,8 @@ type windows struct {
 	hangs, restartPending bool
 	// clusterHangs reports whether it never answers questions about the failover cluster.
 	clusterHangs bool
+	// clusterTakes is how long it takes for an answer about the failover cluster.
+	clusterTakes time.Duration
 	booted       time.Time
 	domain       string
 	features     []string
@@ -184,10 +186,13 @@ func (h *fakeHosts) Run(ctx context.Context, b hostagent.Batch) (hostagent.Resul
 		return nil, err
 	}
 	<-time.After(time.Second)
-	results, hangs, err := h.answer(b)
-	if hangs {
-		<-ctx.Done()
-		err = &hostagent.Error{Class: hostagent.Timeout, Op: "run", Target: b.Target, Err: ctx.Err()}
+	results, takes, err := h.answer(b)
+	if takes > 0 {
+		select {
+		case <-time.After(takes):
+		case <-ctx.Done():
+			err = &hostagent.Error{Class: hostagent.Timeout, Op: "run", Target: b.Target, Err: ctx.Err()}
+		}
 	}
 	if err == nil && ctx.Err() != nil {
 		err = &hostagent.Error{Class: hostagent.Canceled, Op: "run", Target: b.Target, Err: ctx.Err()}
@@ -195,7 +200,7 @@ func (h *fakeHosts) Run(ctx context.Context, b hostagent.Batch) (hostagent.Resul
 	return results, err
 }
 
-func (h *fakeHosts) answer(b hostagent.Batch) (results hostagent.Results, hangs bool, err error) {
+func (h *fakeHosts) answer(b hostagent.Batch) (results hostagent.Results, takes time.Duration, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	var names []string
@@ -208,11 +213,25 @@ func (h *fakeHosts) answer(b hostagent.Batch) (results hostagent.Results, hangs 
 		id := string(c.Parameters["VMId"].(hostagent.Text))
 		w := h.guests[id]
 		names = append(names, w.name+"("+strings.Join(about(inside), " ")+")")
-		hangs = hangs || (w.hangs || w.clusterHangs && slices.Contains(about(inside), "cluster")) && w.host == b.Target.Host
+		if w.host == b.Target.Host {
+			takes += w.takes(inside)
+		}
 		results = append(results, w.session(b.Target.Host, c, inside, &h.directory))
 	}
 	h.asked = append(h.asked, b.Target.Host+": "+strings.Join(slices.Sorted(slices.Values(names)), " "))
-	return results, hangs, h.fails[b.Target.Host]
+	return results, takes, h.fails[b.Target.Host]
+}
+
+// takes returns how long the guest takes for a batch.
+func (w *windows) takes(b hostagent.Batch) time.Duration {
+	switch aboutCluster := slices.Contains(about(b), "cluster"); {
+	case w.hangs, aboutCluster && w.clusterHangs:
+		return 1000 * time.Hour
+	case aboutCluster:
+		return w.clusterTakes
+	default:
+		return 0
+	}
 }
 
 // about returns the topics and changes of a batch.

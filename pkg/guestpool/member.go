@@ -24,13 +24,17 @@ type member struct {
 	no int
 	// mute reports whether the guest could not report the state of the failover cluster the last time.
 	mute bool
-	// reportsAt is when polls ask the guest about the failover cluster again after a timeout. It is zero if there was none.
-	reportsAt time.Time
+	// slow reports whether the last question about the failover cluster took longer than guestTimeout. awaitedUntil is the time limit of a
+	// request to such a guest while it is in progress.
+	slow         bool
+	awaitedUntil time.Time
 	// way is how to reach the guest now.
 	way
 	// starting reports whether Windows was down when the pool last looked, and connectsAt is when the pool connects after the start.
 	starting   bool
 	connectsAt time.Time
+	// downAt is the number of readings when the hosts last showed that Windows was down; 0 if they never did.
+	downAt int
 
 	// settled reports whether the guest has answered after Windows setup. Only then does a refused account count.
 	settled bool
@@ -78,7 +82,7 @@ func (p *Pool) locate(s *subject, m *member, want Member) {
 	switch {
 	case m.down:
 		m.restarted()
-		m.starting = true
+		m.starting, m.downAt = true, p.readings
 	case m.host != "" && m.starting:
 		m.starting, m.connectsAt = false, now.Add(p.StartDelay)
 	}
@@ -117,7 +121,7 @@ func wayTo(s *hyperv.Snapshot, want Member, network bool) way {
 var heartbeatAway = map[string]bool{"NoContact": true, "LostCommunication": true, "Error": true}
 
 func (m *member) restarted() {
-	m.refused, m.hangs, m.quiet, m.pause, m.reportsAt = nil, false, 0, 0, time.Time{}
+	m.refused, m.hangs, m.quiet, m.pause, m.slow = nil, false, 0, 0, false
 }
 
 // answers records that the guest answered with this account.

@@ -228,24 +228,33 @@ func (p *Pool) askTogether(ctx context.Context, hosts Hosts, host string, asks [
 	return nil
 }
 
-// askApart reads each guest in its own batch, a few at a time.
+// askApart reads each guest in its own batch, a few at a time. Requests that may take minutes have their own limit, slowAtOnce.
 func (p *Pool) askApart(ctx context.Context, hosts Hosts, asks []*ask) {
 	slots := make(chan struct{}, apartAtOnce)
 	var wait sync.WaitGroup
 	for _, a := range asks {
+		if a.patient {
+			wait.Go(func() { p.askAlone(ctx, hosts, a) })
+			continue
+		}
 		slots <- struct{}{}
 		wait.Go(func() {
 			defer func() { <-slots }()
-			p.setAsking(a, a)
-			defer p.setAsking(a, nil)
-			if err := p.checkReachable(a); err != nil {
-				p.takeAll(ctx, hosts, []*ask{a}, []answer{{err: err}}, nil)
-				return
-			}
-			p.askOne(ctx, hosts, a)
+			p.askAlone(ctx, hosts, a)
 		})
 	}
 	wait.Wait()
+}
+
+// askAlone reads a guest in its own batch. Polls skip the guest in the meantime.
+func (p *Pool) askAlone(ctx context.Context, hosts Hosts, a *ask) {
+	p.setAsking(a, a)
+	defer p.setAsking(a, nil)
+	if err := p.checkReachable(a); err != nil {
+		p.takeAll(ctx, hosts, []*ask{a}, []answer{{err: err}}, nil)
+		return
+	}
+	p.askOne(ctx, hosts, a)
 }
 
 // checkReachable returns the reason why a guest that waited for its turn cannot be reached any more. Its host may have stopped answering in
@@ -288,7 +297,7 @@ func (p *Pool) send(ctx context.Context, hosts Hosts, host string, asks []*ask) 
 		return nil, err
 	}
 	b := hostagent.Batch{Target: hostagent.Target{Host: host}, OnError: hostagent.Continue, Calls: calls}
-	ctx, cancel := context.WithTimeout(ctx, guestTimeout+time.Duration(len(asks)-1)*guestExtra)
+	ctx, cancel := context.WithTimeout(ctx, asks[0].timeout()+time.Duration(len(asks)-1)*guestExtra)
 	defer cancel()
 	results, err := hosts.Run(ctx, b)
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) && err != nil {
@@ -302,7 +311,7 @@ func (p *Pool) send(ctx context.Context, hosts Hosts, host string, asks []*ask) 
 
 // sendOver sends a request to a guest over the network.
 func sendOver(ctx context.Context, a *ask) answer {
-	within, cancel := context.WithTimeout(ctx, guestTimeout)
+	within, cancel := context.WithTimeout(ctx, a.timeout())
 	defer cancel()
 	results, err := overNetwork(within, a.reading.s.want.Hosts, a.network(), a.want, a.address, a.as, a.batch())
 	return answer{results, err}
@@ -315,7 +324,9 @@ func wrapAll(asks []*ask) ([]hostagent.Call, error) {
 		if err != nil {
 			return nil, err
 		}
-		calls[i] = call
+		if calls[i] = call; a.patient {
+			calls[i] = call.With(hostagent.TakesLong)
+		}
 	}
 	return calls, nil
 }

@@ -91,6 +91,7 @@ func (p *Pool) Set(key string, want Subject) {
 	}
 	s.want = want
 	s.keepMembers()
+	p.noteDown(s)
 	s.due = s.due || s.reachesMore()
 	p.join(s)
 }

@@ -59,6 +59,8 @@ type ask struct {
 	// unique.
 	itself, cluster bool
 	validation      string
+	// patient reports whether the answer about the failover cluster may take until slowTimeout.
+	patient bool
 	// questions say what to look for in the member itself.
 	questions Questions
 	// directory is sent in its own batch, because a domain that does not answer does not mean that the guest hangs.
@@ -67,7 +69,15 @@ type ask struct {
 
 // apart reports whether the request needs its own batch, because it may delay others or because it can only be sent alone.
 func (a *ask) apart() bool {
-	return a.directory != nil || a.member.hangs || a.network() != nil || a.cluster && a.member.isSlow()
+	return a.directory != nil || a.member.hangs || a.network() != nil || a.patient
+}
+
+// timeout returns how long the guest may take for its answer.
+func (a *ask) timeout() time.Duration {
+	if a.patient {
+		return slowTimeout
+	}
+	return guestTimeout
 }
 
 // network returns how to reach the guest. nil means through its host.
@@ -199,17 +209,16 @@ func (s *subject) find(vmID string) (Member, bool) {
 
 func (p *Pool) askForCluster(r *reading, want Member) bool {
 	r.asked[hyperv.Key(want.VMID)] = true
-	r.waiting = p.add(r, want, func(a *ask) { a.cluster = true })
+	r.waiting = p.add(r, want, p.addCluster)
 	return r.waiting
 }
 
 // askNextReporter asks another member about the failover cluster, beginning with the most likely one to answer.
 func (p *Pool) askNextReporter(r *reading) bool {
 	var candidates []Member
-	now := p.clock.Now()
 	for _, want := range r.s.want.Members {
 		m := r.s.members[hyperv.Key(want.VMID)]
-		if m != nil && !r.asked[hyperv.Key(want.VMID)] && r.s.rank(want) < rankNever && !(r.poll && now.Before(m.reportsAt)) {
+		if m != nil && !r.asked[hyperv.Key(want.VMID)] && r.s.rank(want) < rankNever && (!r.poll || !m.slow || p.mayAwait(r.s, m)) {
 			candidates = append(candidates, want)
 		}
 	}
@@ -232,7 +241,7 @@ func (s *subject) rank(want Member) int {
 	switch {
 	case m.hangs || m.seen && !m.facts.Answered:
 		return s.unlessForming(rankSilent)
-	case m.isSlow():
+	case m.slow:
 		return rankSilent
 	case s.isUp(want) && strings.EqualFold(s.known.Reporter, want.VMID):
 		return rankReporter
@@ -271,15 +280,18 @@ func (p *Pool) noReporterLeft(r *reading) {
 		return
 	}
 	for _, m := range r.s.members {
-		if r.busy[m.host] || r.poll && m.asking != nil && m.asking.cluster && m.asking.reading.no < r.no {
+		if r.busy[m.host] || r.poll && m.asking != nil && m.asking.cluster && !m.asking.patient && m.asking.reading.no < r.no {
 			return
 		}
 	}
-	if p.isClusterSlow(r.s) {
+	switch {
+	case p.isClusterSlow(r.s):
 		r.s.keepCluster()
-		return
+	case p.awaitsCluster(r.s):
+		r.s.cluster = nil // unlike with setCluster, the awaited answer still counts
+	default:
+		r.s.setCluster(nil, r.no)
 	}
-	r.s.setCluster(nil, r.no)
 }
 
 // askDomain lets a member query the domain, if needed.
@@ -358,6 +370,7 @@ func (p *Pool) take(a *ask, results hostagent.Results, err error) *ask {
 		p.takeDirectory(a, results, err)
 		return nil
 	}
+	a.stopWaiting()
 	if a.cluster && hostagent.ClassOf(err) == hostagent.Timeout {
 		return p.withoutCluster(a)
 	}
@@ -473,7 +486,7 @@ func (p *Pool) takeCluster(a *ask, results hostagent.Results, err error) {
 	if err != nil {
 		return
 	}
-	a.member.reportsAt = time.Time{}
+	a.member.slow = a.patient && p.clock.Since(a.began) > guestTimeout
 	c, err := inventory.DecodeCluster(hyperv.Key(a.want.VMID), results)
 	a.member.mute = err != nil
 	if err == nil {

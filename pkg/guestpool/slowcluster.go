@@ -1,6 +1,7 @@
 package guestpool
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -12,38 +13,63 @@ import (
 // While a node is down, or the cluster's name cannot come online, questions about the failover cluster can take minutes. This does not mean
 // that the guest has a problem or that the state of the cluster is unknown.
 const (
-	// slowPause is how long polls do not ask a member about the failover cluster after a timeout. For every slowAtOnce such members on the
-	// same host it is longer by slowPause, because each of them needs its own batch.
-	slowPause  = time.Minute
+	// slowTimeout limits a question about the failover cluster for a member that did not answer the last one in time. The slowest answer that
+	// was reported from a real cluster took four and a half minutes.
+	slowTimeout = 5 * time.Minute
+	// slowAtOnce limits the polls that wait so long on one host, because each of them takes one of its eight runspaces.
 	slowAtOnce = 3
 	// clusterLasts is how long the last known state of the failover cluster stays valid during that time.
 	clusterLasts = 10 * time.Minute
 )
 
-// isSlow reports whether the last question about the failover cluster timed out on this member.
-func (m *member) isSlow() bool { return !m.reportsAt.IsZero() }
-
-// withoutCluster returns the request that follows a timeout of a question about the failover cluster. It finds out whether the guest itself
-// answers. The next poll asks another member about the cluster.
-func (p *Pool) withoutCluster(a *ask) *ask {
-	a.member.reportsAt = p.clock.Now().Add(slowPause * time.Duration(1+p.slowOn(a.host)/slowAtOnce))
-	itself := *a
-	itself.cluster, itself.validation = false, ""
-	itself.addItself()
-	return &itself
+// addCluster adds the failover cluster to the topics. A member that is slow with it gets more time, and reports its own state too, because
+// polls skip it in the meantime.
+func (p *Pool) addCluster(a *ask) {
+	a.cluster = true
+	if m := a.member; m.slow && !m.hangs {
+		a.patient, m.awaitedUntil = true, p.clock.Now().Add(slowTimeout)
+		a.addItself()
+	}
 }
 
-// slowOn counts the members on a host whose last question about the failover cluster timed out.
-func (p *Pool) slowOn(host string) int {
-	n := 0
-	for _, s := range p.subjects {
-		for _, m := range s.members {
-			if m.isSlow() && m.host == host {
-				n++
+// stopWaiting records that a request has ended, so that polls may wait for another slow member.
+func (a *ask) stopWaiting() {
+	if a.patient {
+		a.member.awaitedUntil = time.Time{}
+	}
+}
+
+// mayAwait reports whether a poll may wait for a slow member: for one member of each guest cluster, and for a few on each host.
+func (p *Pool) mayAwait(s *subject, m *member) bool {
+	if p.awaitsCluster(s) {
+		return false
+	}
+	onHost := 0
+	for _, other := range p.subjects {
+		for _, o := range other.members {
+			if other.want.Hosts == s.want.Hosts && o.host == m.host && p.isAwaited(o) {
+				onHost++
 			}
 		}
 	}
-	return n
+	return onHost < slowAtOnce
+}
+
+// awaitsCluster reports whether a slow member is being asked about the failover cluster.
+func (p *Pool) awaitsCluster(s *subject) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(s.members)), p.isAwaited)
+}
+
+func (p *Pool) isAwaited(m *member) bool { return m.host != "" && p.clock.Now().Before(m.awaitedUntil) }
+
+// withoutCluster returns the request that follows a timeout of a question about the failover cluster. It finds out whether the guest itself
+// answers. After that, the next poll asks another member about the cluster, or gives this one more time.
+func (p *Pool) withoutCluster(a *ask) *ask {
+	a.member.slow, a.member.awaitedUntil = true, p.clock.Now().Add(guestTimeout)
+	itself := *a
+	itself.cluster, itself.patient, itself.validation = false, false, ""
+	itself.addItself()
+	return &itself
 }
 
 // allWithoutCluster does the same for guests in one batch. It reports whether any of them was asked about its failover cluster.
@@ -66,7 +92,7 @@ func (p *Pool) isClusterSlow(s *subject) bool {
 		return false
 	}
 	for _, m := range s.members {
-		if m.isSlow() && m.facts.Answered {
+		if m.slow && m.facts.Answered {
 			return true
 		}
 	}

@@ -95,6 +95,17 @@ func (s *subject) reachesMore() bool {
 	})
 }
 
+// noteDown records the members whose Windows is down now, because it may be up again by the next reading.
+func (p *Pool) noteDown(s *subject) {
+	hosts := s.hosts()
+	for _, want := range s.want.Members {
+		if m := s.members[hyperv.Key(want.VMID)]; m != nil && wayTo(hosts, want, false).down {
+			m.downAt = p.readings
+			s.publish() // the caller reads the snapshot again when the hosts show a change
+		}
+	}
+}
+
 // nameOf returns the computer name that a member has reported, or else the one that it will get.
 func (s *subject) nameOf(want Member) string {
 	if m := s.members[hyperv.Key(want.VMID)]; m.facts.Answered && m.facts.ComputerName != "" {
@@ -180,9 +191,7 @@ func (s *subject) snapshot() *guest.Snapshot {
 	next := &guest.Snapshot{Members: map[string]guest.Member{}, Cluster: s.cluster}
 	for key, m := range s.members {
 		if m.seen {
-			facts := m.facts
-			facts.ClusterSilent = m.mute && facts.Answered
-			next.Members[key] = facts
+			next.Members[key] = s.factsOf(m)
 		}
 	}
 	if s.latest == nil && len(next.Members) == 0 {
@@ -198,4 +207,12 @@ func (s *subject) snapshot() *guest.Snapshot {
 		next.Validation = s.validation
 	}
 	return next
+}
+
+// factsOf returns the last answer of a member, with what the pool knows about its node.
+func (s *subject) factsOf(m *member) guest.Member {
+	facts := m.facts
+	facts.ClusterSilent = m.mute && facts.Answered
+	facts.NodeOutdated = s.cluster != nil && m.downAt >= s.clusterNo
+	return facts
 }

@@ -47,7 +47,7 @@ func (p *Pool) takeTurns(asks []*ask) {
 
 // problems counts the reasons why an attempt of the member may say nothing about its account.
 func (m *member) problems() int {
-	if m.hangs {
+	if m.hangs || m.slow {
 		return 1 + len(m.refused)
 	}
 	return len(m.refused)

@@ -91,7 +91,7 @@ func (c Call) Carried() (Batch, bool) {
 	return nested.Batch, carried
 }
 
-// Patience returns how long a batch that changes something may take.
+// Patience returns how long a batch may take that changes something, or has a call that takes long.
 func (b Batch) Patience() time.Duration {
 	longest := 2 * time.Minute
 	for _, c := range b.Calls {

@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// readTimeout limits one batch that reads. A batch that carries batches into guests gets this time for each of them.
+	// readTimeout limits one batch that reads, unless it says that it takes long. A batch that carries batches into guests gets this time for each of them.
 	readTimeout = 20 * time.Second
 	// patience is how long a poll waits for a host before it continues without it. suspectPatience applies to a host that did not answer
 	// the last time.
@@ -316,7 +316,11 @@ func (c *Cluster) resolveRoles(ctx context.Context, host string, cluster *invent
 }
 
 func (c *Cluster) read(ctx context.Context, b hostagent.Batch) (hostagent.Results, error) {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout*time.Duration(max(1, carried(b))))
+	limit := readTimeout * time.Duration(max(1, carried(b)))
+	if b.Has(hostagent.TakesLong) {
+		limit = b.Patience()
+	}
+	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	return c.send(ctx, b)
 }

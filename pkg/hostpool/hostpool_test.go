@@ -412,6 +412,18 @@ func TestTimeoutGrowsWithTheGuestsInABatch(t *testing.T) {
 	})
 }
 
+func TestReadingThatTakesLongGetsMoreTime(t *testing.T) {
+	polling(t, func(r *rack) { r.hold = map[string]chan struct{}{} }, func(t *testing.T, b *bench) {
+		b.with(func() { b.hold["hv01"] = make(chan struct{}) })
+		slow, began := inside("Get-ClusterNode", "a"), time.Now()
+		slow.Calls[0] = slow.Calls[0].With(hostagent.TakesLong)
+		_, err := b.cluster.Run(t.Context(), slow)
+		if took := time.Since(began); !errors.Is(err, hostagent.Timeout) || took != 15*time.Minute {
+			t.Errorf("%v after %v, want Timeout after 15 minutes", err, took)
+		}
+	})
+}
+
 func TestLostAnswer(t *testing.T) {
 	lost := &hostagent.Error{Class: hostagent.OutcomeUnknown, Op: "run", Err: errors.New("connection reset")}
 	silent := &hostagent.Error{Class: hostagent.Unreachable, Op: "run", Err: errors.New("connection refused")}

@@ -213,9 +213,9 @@ func disabledService(t *testing.T) {
 	}
 }
 
-// If the model sets it, a cluster takes minutes to list its nodes while one of them is down.
+// A cluster takes minutes to list its nodes while one of them is down.
 func slowClusterQuery(t *testing.T) {
-	f := newFailover(t, func(m *Model) { m.Durations.DownNodeQuery = 2 * time.Minute })
+	f := newFailover(t)
 	f.formed()
 	query := func() time.Duration {
 		t.Helper()

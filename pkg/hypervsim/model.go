@@ -164,7 +164,7 @@ type Durations struct {
 	// NodeDetection is how long a node of a failover cluster can be silent at the default threshold of ten heartbeats. Failover is how
 	// long a role takes to come online, Blackout how long a VM stands still at the end of a live migration.
 	NodeDetection, Failover, Blackout time.Duration
-	// DownNodeQuery is how much longer Get-ClusterNode takes in a guest while a node of its cluster is down. In reality it is minutes.
+	// DownNodeQuery is how much longer Get-ClusterNode takes in a guest while a node of its cluster is down.
 	DownNodeQuery time.Duration
 	// InstallFeature, JoinDomain and FormatDisk are for single calls in guests.
 	InstallFeature, JoinDomain, FormatDisk time.Duration
@@ -180,7 +180,7 @@ func DefaultDurations() Durations {
 		CopyPerGiB: 5 * time.Second, FixedPerGiB: 2 * time.Second, Dismount: 2 * time.Second,
 		Detection: 10 * time.Second, Resiliency: 240 * time.Second, Join: 30 * time.Second,
 		FormCluster: 20 * time.Second, AddNode: 10 * time.Second, Validate: time.Minute, SetUpSQLServer: 20 * time.Minute,
-		NodeDetection: 10 * time.Second, Failover: 3 * time.Second, Blackout: 2 * time.Second,
+		NodeDetection: 10 * time.Second, Failover: 3 * time.Second, Blackout: 2 * time.Second, DownNodeQuery: 2 * time.Minute,
 		Specialise: 90 * time.Second, InstallFeature: 60 * time.Second, JoinDomain: 5 * time.Second, FormatDisk: 3 * time.Second,
 	}
 }

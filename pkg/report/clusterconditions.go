@@ -110,13 +110,22 @@ func adviceOn(n guest.Node, c *guest.Cluster, windows guest.Member) string {
 }
 
 func (in *Input) nodeUp(c *guest.Cluster, m failover.Member) status.Fact {
-	n, ok := c.Node(m.Name)
+	switch n, ok := c.Node(m.Name); {
+	case ok:
+		return in.nodeState(c, n, m)
+	case m.Leaving:
+		return status.True(v1alpha1.ReasonSucceeded, "")
+	default:
+		return status.False(v1alpha1.ReasonJoining, fmt.Sprintf("%s has not joined %s yet", m.Name, c.Name))
+	}
+}
+
+// nodeState reports whether the node of a member is up.
+func (in *Input) nodeState(c *guest.Cluster, n guest.Node, m failover.Member) status.Fact {
 	windows, _ := in.Guests.Member(m.VMID)
 	switch {
-	case !ok && m.Leaving:
-		return status.True(v1alpha1.ReasonSucceeded, "")
-	case !ok:
-		return status.False(v1alpha1.ReasonJoining, fmt.Sprintf("%s has not joined %s yet", m.Name, c.Name))
+	case n.State == guest.NodeUp && windows.NodeOutdated:
+		return status.False(v1alpha1.ReasonWaitingForGuest, fmt.Sprintf("waiting for %s to report whether %s is up again", c.Name, m.Name))
 	case n.State == guest.NodeUp:
 		return status.True(v1alpha1.ReasonSucceeded, "")
 	case n.State == guest.NodePaused && m.Leaving:

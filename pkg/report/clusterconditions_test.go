@@ -197,6 +197,15 @@ func TestClusterConditions(t *testing.T) {
 			formed: status.False(v1alpha1.ReasonClusterNameOffline, "the name of FILES-CL is not online: Cluster Name is offline, address 10.0.1.20 failed; "+
 				"payments.SQL-9 uses this address; give that VM another address; the name then comes online by itself"),
 		},
+		"a node has restarted since the cluster reported it as up": {
+			differs: func(in *Input) {
+				key := hyperv.Key(in.Clustering.Members[1].VMID)
+				restarted := in.Guests.Members[key]
+				restarted.NodeOutdated = true
+				in.Guests.Members[key] = restarted
+			},
+			formed: status.False(v1alpha1.ReasonWaitingForGuest, "waiting for FILES-CL to report whether FILES-2 is up again"),
+		},
 		"a node is paused": {
 			differs: node(guest.NodePaused),
 			formed:  status.False(v1alpha1.ReasonNodePaused, "FILES-2 is paused in FILES-CL; resume it there (Resume-ClusterNode)"),

@@ -42,9 +42,9 @@ func Path(t testing.TB) string {
 }
 
 // Environment returns the environment of this process, with settings that let a short-lived PowerShell use less processor time:
-// .NET does not compile code again while it runs, unless it runs for minutes. The delay is hexadecimal milliseconds.
+// .NET compiles code once, without optimizing it or remapping its memory, and opens no pipes for debuggers.
 func Environment() []string {
-	return append(os.Environ(), "DOTNET_TieredPGO=0", "DOTNET_TC_CallCountingDelayMs=10000")
+	return append(os.Environ(), "DOTNET_TieredCompilation=0", "DOTNET_JITMinOpts=1", "DOTNET_EnableWriteXorExecute=0", "DOTNET_EnableDiagnostics=0")
 }
 
 func projectRoot() (string, bool) {

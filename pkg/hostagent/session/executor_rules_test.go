@@ -2,6 +2,7 @@ package session_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -201,18 +202,24 @@ func TestExecutorKeepsSecrets(t *testing.T) {
 	const secret = "correct horse battery staple"
 	modules, recorded := recording(t)
 	e := startEngine(t, engineOptions{modules: modules}).ready()
-	values := map[string]hostagent.Value{
-		"secret":  hostagent.NewSecret(secret),
-		"account": hostagent.Credential{User: "u", Password: hostagent.NewSecret(secret)},
-		"list":    hostagent.List{hostagent.Text("a"), hostagent.NewSecret(secret)},
+	values := []hostagent.Value{
+		hostagent.NewSecret(secret),
+		hostagent.Credential{User: "u", Password: hostagent.NewSecret(secret)},
+		hostagent.List{hostagent.Text("a"), hostagent.NewSecret(secret)},
 	}
 	cmdlets := facts(t).Cmdlets
+	// The executor decides by the type of a parameter. So the first parameter of each type gets every value, and the others get them in turns.
+	seen := map[string]int{}
 	for _, name := range slices.Sorted(maps.Keys(cmdlets)) {
 		var calls []hostagent.Call
-		for parameter := range cmdlets[name].Parameters {
-			for kind, v := range values {
-				calls = append(calls, call(parameter+" "+kind, name, p{parameter: v}, "x"))
+		for _, parameter := range slices.Sorted(maps.Keys(cmdlets[name].Parameters)) {
+			kind := cmdlets[name].Parameters[parameter].Type
+			for i, v := range values {
+				if seen[kind] == 0 || seen[kind]%len(values) == i {
+					calls = append(calls, call(fmt.Sprint(parameter, i), name, p{parameter: v}, "x"))
+				}
 			}
+			seen[kind]++
 		}
 		answer, err := json.Marshal(e.run(calls...))
 		if err != nil {

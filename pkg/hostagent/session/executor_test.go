@@ -309,10 +309,13 @@ func (e *engine) ping() session.Pong {
 // until waits until a condition is true. problem is the error message if it never is.
 func (e *engine) until(problem string, holds func() bool) {
 	e.t.Helper()
+	again := time.NewTicker(20 * time.Millisecond) // pings without a pause take the processor from what the test waits for
+	defer again.Stop()
 	for deadline := time.Now().Add(patience); !holds(); e.ping() {
 		if time.Now().After(deadline) {
 			e.t.Fatal(problem)
 		}
+		<-again.C
 	}
 }
 

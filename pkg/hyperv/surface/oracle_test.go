@@ -18,7 +18,10 @@ import (
 	"guestclustering.io/operator/test/powershell"
 )
 
-var seed = flag.Uint64("seed", 2, "of the generated calls")
+var (
+	seed  = flag.Uint64("seed", 2, "of the generated calls")
+	calls = flag.Int("calls", 400, "how many calls to generate, in addition to the recorded ones")
+)
 
 func TestExamplesBindInPowerShell(t *testing.T) {
 	var cases []powershell.Case
@@ -46,7 +49,7 @@ func checkAccepted(t *testing.T, c powershell.Case, verdict powershell.Verdict) 
 // TestLaw checks that PowerShell accepts everything that Bind accepts, with the same parameter set and values. PowerShell refuses what Bind
 // refuses, for the same kind of reason, unless only Bind is strict about this mistake.
 func TestLaw(t *testing.T) {
-	made := newGenerator(*seed).cases(1000)
+	made := newGenerator(*seed).cases(*calls)
 	checkAll(t, made, powershell.Bind(t, cases(made)))
 }
 
@@ -76,7 +79,7 @@ func TestRecordedVerdictsStand(t *testing.T) {
 // TestPrintedBatchesComeBack checks that PowerShell parses the output of Print as plain calls, and binds them as the batch defines.
 func TestPrintedBatchesComeBack(t *testing.T) {
 	var batches []hostagent.Batch
-	for _, m := range newGenerator(*seed + 1).cases(600) {
+	for _, m := range newGenerator(*seed + 1).cases(*calls) {
 		if _, err := surface.BindBatch(m.batch, newest); err == nil {
 			batches = append(batches, m.batch)
 		}

@@ -17,9 +17,12 @@ func (s *Shell) Environment() []string {
 		`TEMP=C:\Windows\Temp`,
 		"HYPERVSIM_FORWARD=" + s.server.base + "/" + s.token,
 		"POWERSHELL_TELEMETRY_OPTOUT=1",
-		// .NET compiles code again while it runs, which costs a short-lived process more than it saves. The delay is hexadecimal milliseconds.
-		"DOTNET_TieredPGO=0",
-		"DOTNET_TC_CallCountingDelayMs=10000",
+		// A short-lived process is faster if .NET compiles code once, without optimizing it or remapping its memory.
+		"DOTNET_TieredCompilation=0",
+		"DOTNET_JITMinOpts=1",
+		"DOTNET_EnableWriteXorExecute=0",
+		// A process that is killed would leave the pipes for debuggers in the temporary folder.
+		"DOTNET_EnableDiagnostics=0",
 	}
 	for _, name := range []string{"HOME", "PATH", "TMPDIR"} {
 		if value, ok := os.LookupEnv(name); ok {

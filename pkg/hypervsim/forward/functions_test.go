@@ -184,7 +184,7 @@ func (f fixture) until(holds func() bool) {
 	f.Helper()
 	ctx, cancel := context.WithTimeout(f.Context(), timeout)
 	defer cancel()
-	again := time.NewTicker(time.Millisecond)
+	again := time.NewTicker(20 * time.Millisecond)
 	defer again.Stop()
 	for !holds() {
 		select {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -55,22 +54,22 @@ func declare(kind string, more map[string]rule) bool {
 
 var _ = Describe("a CEL rule", func() {
 	for name, r := range rules {
-		It("accepts: "+name, func(ctx SpecContext) {
+		It("accepts and refuses: "+name, func(ctx SpecContext) {
+			try := r.prepare(ctx)
 			for _, c := range r.accepted {
-				Expect(r.try(ctx, c)).To(Succeed(), "%s", c)
+				Expect(try(c)).To(Succeed(), "%s", c)
 			}
-		})
-		It("refuses: "+name, func(ctx SpecContext) {
 			for _, c := range r.refused {
-				Expect(causes(r.try(ctx, c))).To(ConsistOf(cause{r.path, r.said()}), "%s", c)
+				Expect(causes(try(c))).To(ConsistOf(cause{r.path, r.said()}), "%s", c)
 			}
 		})
 		if r.status != "" {
 			It("allows corrections before anything is made: "+name, func(ctx SpecContext) {
 				r := r
 				r.status = ""
+				try := r.prepare(ctx)
 				for _, c := range r.refused {
-					Expect(r.try(ctx, c)).To(Succeed(), "%s", c)
+					Expect(try(c)).To(Succeed(), "%s", c)
 				}
 			})
 		}
@@ -78,38 +77,36 @@ var _ = Describe("a CEL rule", func() {
 			It("also refuses in an update: "+name, func(ctx SpecContext) {
 				r := r
 				r.from = unchanged
+				try := r.prepare(ctx)
 				for _, c := range r.refused {
 					if renames(c) {
 						continue
 					}
-					Expect(causes(r.try(ctx, c))).To(ContainElement(cause{r.path, r.said()}), "%s", c)
+					Expect(causes(try(c))).To(ContainElement(cause{r.path, r.said()}), "%s", c)
 				}
 			})
 		}
 	}
 })
 
-// try creates the manifest in a dry run or, if the rule has a from, updates it.
-func (r rule) try(ctx context.Context, c change) error {
+// prepare returns a function that tries a change in a dry run. It creates the changed manifest or, if the rule has a from, updates an object
+// that prepare creates.
+func (r rule) prepare(ctx context.Context) (try func(change) error) {
+	GinkgoHelper()
 	if r.from == nil {
-		return kube.Create(ctx, r.manifest.with(c), client.DryRunAll, strict)
+		return func(c change) error { return kube.Create(ctx, r.manifest.with(c), client.DryRunAll, strict) }
 	}
 	before := r.manifest.with(r.from...)
-	if err := kube.Create(ctx, before, strict); err != nil {
-		return fmt.Errorf("creating the object before the change: %w", err)
-	}
+	Expect(kube.Create(ctx, before, strict)).To(Succeed(), "creating the object before the change")
 	if r.status != "" {
 		merge(before.Object, parse("status: {"+string(r.status)+"}"))
-		if err := kube.Status().Update(ctx, before); err != nil {
-			return fmt.Errorf("reporting the status before the change: %w", err)
-		}
+		Expect(kube.Status().Update(ctx, before)).To(Succeed(), "reporting the status before the change")
 	}
-	after := r.manifest.with(append(slices.Clip(r.from), c)...)
-	after.SetResourceVersion(before.GetResourceVersion())
-	return errors.Join(
-		kube.Update(ctx, after, client.DryRunAll, strict),
-		kube.Delete(ctx, before),
-	)
+	return func(c change) error {
+		after := r.manifest.with(append(slices.Clip(r.from), c)...)
+		after.SetResourceVersion(before.GetResourceVersion())
+		return kube.Update(ctx, after, client.DryRunAll, strict)
+	}
 }
 
 // renames reports whether a change sets the name, which an update cannot do.

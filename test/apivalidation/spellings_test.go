@@ -16,9 +16,10 @@ var _ = DescribeTable("spellings of", func(ctx SpecContext, field string, r rule
 	var table map[string][]struct{ Text, Means string }
 	Expect(yaml.Unmarshal(file, &table)).To(Succeed())
 	Expect(table[field]).NotTo(BeEmpty())
+	try := r.prepare(ctx)
 	for _, spelling := range table[field] {
 		if spelling.Means != "" {
-			Expect(r.try(ctx, with(fmt.Sprintf("%s: %q", field, spelling.Text))[0])).To(Succeed(), "%s", spelling.Text)
+			Expect(try(with(fmt.Sprintf("%s: %q", field, spelling.Text))[0])).To(Succeed(), "%s", spelling.Text)
 		}
 	}
 },

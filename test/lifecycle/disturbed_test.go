@@ -154,7 +154,7 @@ var _ = Describe("A role whose owner's host fails", func() {
 	It("is not available until another member serves it", func(ctx SpecContext) {
 		s := newSite(ctx, settings{model: func(m *hypervsim.Model) {
 			// The hosts notice the failure some time before the failover cluster does.
-			m.Durations.Resiliency, m.Durations.NodeDetection = time.Hour, 10*time.Minute
+			m.Durations.Resiliency, m.Durations.NodeDetection = 2*time.Hour, 20*time.Minute
 		}})
 		s.giveAccounts(ctx)
 		gc := s.guestCluster(ctx, "files", failover)

@@ -3,6 +3,7 @@ package lifecycle_test
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -79,10 +80,8 @@ var creationCmdlets = []string{
 var _ = Describe("A fault", func() {
 	It("causes no repeated or missing step, is reported with what to do, and passes", func(ctx SpecContext) {
 		cases := []sideCase{{"a host hangs", aHostHangs}, {"a backup holds a disk that must grow", aBackupHoldsADisk}}
-		for _, name := range creationCmdlets {
-			for _, kind := range []hypervsim.FaultKind{hypervsim.DropBefore, hypervsim.DropAfter} {
-				cases = append(cases, losesAnAnswer(hypervsim.Fault{Cmdlet: name, Kind: kind, Count: 1}))
-			}
+		for _, faults := range deal(slices.Concat(drops(hypervsim.DropBefore, creationCmdlets...), drops(hypervsim.DropAfter, creationCmdlets...)), 9) {
+			cases = append(cases, losesAnswers(faults))
 		}
 		cases = append(cases,
 			isRefused("New-VM", hostagent.CallError{Category: "PermissionDenied", Message: "You do not have the required permission."},
@@ -96,18 +95,51 @@ var _ = Describe("A fault", func() {
 	})
 })
 
-// losesAnAnswer drops a connection during a creation.
-func losesAnAnswer(f hypervsim.Fault) sideCase {
-	return sideCase{string(f.Kind) + " " + f.Cmdlet, func(ctx context.Context, s *site) {
-		_, err := s.world.AddFault(f)
-		Expect(err).NotTo(HaveOccurred())
+// drops returns a fault for the first call of each cmdlet.
+func drops(kind hypervsim.FaultKind, cmdlets ...string) []hypervsim.Fault {
+	var faults []hypervsim.Fault
+	for _, name := range cmdlets {
+		faults = append(faults, hypervsim.Fault{Cmdlet: name, Kind: kind, Count: 1})
+	}
+	return faults
+}
+
+// deal distributes faults over some sites like cards, so that neighbors go to different sites. With -every-step, each fault has its own.
+func deal(faults []hypervsim.Fault, sites int) [][]hypervsim.Fault {
+	if *everyStep {
+		sites = len(faults)
+	}
+	hands := make([][]hypervsim.Fault, sites)
+	for i, f := range faults {
+		hands[i%sites] = append(hands[i%sites], f)
+	}
+	return hands
+}
+
+// withFaults returns a case that runs with these faults, and checks that each of them happened once.
+func withFaults(faults []hypervsim.Fault, run func(ctx context.Context, s *site)) sideCase {
+	var names []string
+	for _, f := range faults {
+		names = append(names, string(f.Kind)+" "+f.Cmdlet)
+	}
+	return sideCase{strings.Join(names, ", "), func(ctx context.Context, s *site) {
+		for _, f := range faults {
+			Expect(s.world.AddFault(f)).Error().NotTo(HaveOccurred())
+		}
+		run(ctx, s)
+		Expect(s.world.Faults()).To(And(HaveLen(len(faults)), HaveEach(HaveField("Hit", 1))))
+	}}
+}
+
+// losesAnswers drops connections during a creation.
+func losesAnswers(faults []hypervsim.Fault) sideCase {
+	return withFaults(faults, func(ctx context.Context, s *site) {
 		gc := s.guestCluster(ctx, "files", template(v1alpha1.ReclaimRetain))
 		s.expectUndisturbed(ctx, gc)
-		Expect(s.world.Faults()).To(ConsistOf(HaveField("Hit", 1)))
 		used := s.cmdlets(0)
 		slices.Sort(used)
 		Expect(slices.Compact(used)).To(ConsistOf(creationCmdlets), "these are the cmdlets of a creation")
-	}}
+	})
 }
 
 // isRefused makes a cmdlet fail for a while, which a condition reports.

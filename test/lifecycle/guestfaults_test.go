@@ -2,10 +2,8 @@ package lifecycle_test
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"time"
 
@@ -79,32 +77,24 @@ func (s *site) expectFailoverCluster(gc *v1alpha1.GuestCluster) {
 	Expect(gc.Status.SharedDisks).To(HaveEach(And(HaveField("DiskGUID", Not(BeEmpty())), HaveField("ClusterState", "Online"))))
 }
 
-var everyStep = flag.Bool("every-step", false, "stop a manager at every step while it forms a failover cluster, not only at some")
-
 var _ = Describe("Forming the failover cluster", func() {
 	It("continues with another manager after any step", func(ctx SpecContext) {
-		var cases []sideCase
-		if *everyStep {
-			for k := range countFormingSteps(ctx) {
-				cases = append(cases, isStoppedForming(k+1, false), isStoppedForming(k+1, true))
-			}
-		} else {
-			// Nine batches create and start the VMs. At least as many more run in the VMs, including those that join the domain.
-			for k := 10; k <= 18; k++ {
-				cases = append(cases, isStoppedForming(k, k%2 == 0))
-			}
-			cases = append(cases, isStoppedForming(13, true), isStoppedForming(14, false))
+		forms := func(ctx context.Context, s *site) *v1alpha1.GuestCluster {
+			s.giveAccounts(ctx)
+			return s.guestCluster(ctx, "files", failover)
 		}
-		sideBySide(ctx, cases)
+		sideBySide(ctx, stops(ctx, forms, func(ctx context.Context, s *site, gc *v1alpha1.GuestCluster) { s.expectFormedOnce(ctx, gc) }))
 	})
 
 	It("does nothing twice when an answer is lost", func(ctx SpecContext) {
+		after := drops(hypervsim.DropAfter, slices.Sorted(maps.Keys(formingCalls))...)
+		before := drops(hypervsim.DropBefore, "Add-Computer", "Restart-Computer", "Initialize-SharedDisk", "New-Cluster")
 		var cases []sideCase
-		for _, name := range slices.Sorted(maps.Keys(formingCalls)) {
-			cases = append(cases, losesAnAnswerInGuest(hypervsim.Fault{Cmdlet: name, Kind: hypervsim.DropAfter, Count: 1}))
-		}
-		for _, name := range []string{"Add-Computer", "Restart-Computer", "Initialize-SharedDisk", "New-Cluster"} {
-			cases = append(cases, losesAnAnswerInGuest(hypervsim.Fault{Cmdlet: name, Kind: hypervsim.DropBefore, Count: 1}))
+		for _, faults := range deal(slices.Concat(after, before), 4) {
+			cases = append(cases, withFaults(faults, func(ctx context.Context, s *site) {
+				s.giveAccounts(ctx)
+				s.expectFormedOnce(ctx, s.guestCluster(ctx, "files", failover))
+			}))
 		}
 		sideBySide(ctx, cases)
 	})
@@ -126,9 +116,7 @@ var _ = Describe("Forming the failover cluster", func() {
 	})
 
 	It("succeeds where sessions hang, correct passwords are refused, and a node that is down slows queries", func(ctx SpecContext) {
-		s := newSite(ctx, settings{model: func(m *hypervsim.Model) {
-			m.Untrue, m.Durations.DownNodeQuery = hypervsim.DefaultModel().Untrue, 2*time.Minute
-		}})
+		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Untrue = hypervsim.DefaultModel().Untrue }})
 		s.giveAccounts(ctx)
 		gc := s.guestCluster(ctx, "files", failover)
 		s.expectFormedOnce(ctx, gc)
@@ -153,48 +141,6 @@ var _ = Describe("Forming the failover cluster", func() {
 	})
 })
 
-// isStoppedForming stops the manager at the k-th changing batch. There are fewer batches if members boot at the same time.
-func isStoppedForming(k int, sends bool) sideCase {
-	return sideCase{fmt.Sprintf("batch %d, sent %v", k, sends), func(ctx context.Context, s *site) {
-		s.giveAccounts(ctx)
-		s.operator.end()
-		stop := &stopper{Driver: s.driver, at: k, sends: sends, stopped: make(chan struct{})}
-		s.startThrough(stop)
-		gc := s.guestCluster(ctx, "files", failover)
-		Eventually(func() bool { return stop.hasStopped() || ready(ctx, gc)() == "True Succeeded" }).WithTimeout(forming).Should(BeTrue())
-		s.operator.end()
-		s.start()
-		s.expectFormedOnce(ctx, gc)
-	}}
-}
-
-// countFormingSteps returns the number of changing batches without a disturbance.
-func countFormingSteps(ctx context.Context) int {
-	GinkgoHelper()
-	counter := &stopper{at: math.MaxInt}
-	s := newSite(ctx, settings{driver: func(d hostagent.Driver) hostagent.Driver {
-		counter.Driver = d
-		return counter
-	}})
-	s.giveAccounts(ctx)
-	s.expectFormedOnce(ctx, s.guestCluster(ctx, "files", failover))
-	counter.mu.Lock()
-	defer counter.mu.Unlock()
-	return counter.counted
-}
-
-// losesAnAnswerInGuest drops a connection to a VM.
-func losesAnAnswerInGuest(f hypervsim.Fault) sideCase {
-	return sideCase{string(f.Kind) + " " + f.Cmdlet, func(ctx context.Context, s *site) {
-		_, err := s.world.AddFault(f)
-		Expect(err).NotTo(HaveOccurred())
-		s.giveAccounts(ctx)
-		gc := s.guestCluster(ctx, "files", failover)
-		s.expectFormedOnce(ctx, gc)
-		Expect(s.world.Faults()).To(ConsistOf(HaveField("Hit", 1)))
-	}}
-}
-
 var _ = Describe("The domain of a failover cluster", func() {
 	It("may already have the names, control the local administrators, or stop when the members are up", func(ctx SpecContext) {
 		cases := []sideCase{
@@ -211,7 +157,7 @@ var _ = Describe("The domain of a failover cluster", func() {
 	})
 
 	It("is joined again by members that lost power while they joined", func(ctx SpecContext) {
-		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Durations.JoinDomain = 15 * time.Minute }})
+		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Durations.JoinDomain = 30 * time.Minute }})
 		_, err := s.world.AddFault(hypervsim.Fault{Cmdlet: "Add-Computer", Kind: hypervsim.Delay}) // counts the calls when they arrive
 		Expect(err).NotTo(HaveOccurred())
 		Expect(s.world.PrepareComputerAccount("FILES-1", "OU=Clusters,DC=corp,DC=example", "join")).To(Succeed())

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"reflect"
 	"regexp"
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -19,8 +21,8 @@ import (
 	"guestclustering.io/operator/test/powershell"
 )
 
-// mostJournalled limits how many batches PowerShell checks at the end of each half of the suite.
-const mostJournalled = 200
+// mostJournalled limits how many batches PowerShell checks at the end of each part of the suite.
+const mostJournalled = 100
 
 // journalled is a batch in a journal, as an administrator would type it, and the build of its host.
 type journalled struct {
@@ -29,7 +31,7 @@ type journalled struct {
 	text  string
 }
 
-// collected has one batch of each kind from the journals of all sites. seen counts all batches.
+// collected has one batch of each kind from the journals of all sites. seen counts the different batches.
 var collected = struct {
 	sync.Mutex
 	kinds map[string]journalled
@@ -42,7 +44,7 @@ func (s *site) checkCalls() {
 	GinkgoHelper()
 	collected.Lock()
 	defer collected.Unlock()
-	for _, sent := range batchesOf(s.world.Journal(0)) {
+	for _, sent := range distinct(batchesOf(s.world.Journal(0)), func(b hostagent.Batch) any { return [...]any{b.Target, len(b.Calls)} }) {
 		build := s.builds[sent.Target.Host]
 		if sent.Target.VM != "" {
 			build = hyperv.Build2022 // the image's
@@ -58,6 +60,35 @@ func (s *site) checkCalls() {
 			collected.kinds[kind] = journalled{build: build, batch: sent, text: text}
 		}
 	}
+}
+
+// distinctEntries returns the different entries of the journal, without their numbers and times.
+func (s *site) distinctEntries() []hypervsim.Entry {
+	entries := s.world.Journal(0)
+	for i := range entries {
+		e := &entries[i]
+		e.Seq, e.Time, e.Session, e.Batch = 0, time.Time{}, 0, 0
+	}
+	return distinct(entries, func(e hypervsim.Entry) any {
+		if e.Call == nil {
+			return e.Effect
+		}
+		return [...]any{e.Host, e.VM, e.Index, e.Call.ID, e.Effect}
+	})
+}
+
+// distinct returns values without repetitions: most of a journal is the same poll again and again. Only values with the same key are
+// compared.
+func distinct[T any](values []T, key func(T) any) []T {
+	var out []T
+	seen := map[any][]T{}
+	for _, v := range values {
+		k := key(v)
+		if !slices.ContainsFunc(seen[k], func(other T) bool { return reflect.DeepEqual(v, other) }) {
+			seen[k], out = append(seen[k], v), append(out, v)
+		}
+	}
+	return out
 }
 
 // batchesOf restores the batches in a journal, except those whose start the journal no longer has.
@@ -104,7 +135,7 @@ func journalsBind(t *testing.T) {
 	if len(kinds) == 0 {
 		t.Skip("no batch was sent")
 	}
-	t.Logf("%d batches of %d kinds were sent; at most %d are checked", collected.seen, len(kinds), mostJournalled)
+	t.Logf("%d different batches of %d kinds were sent; at most %d are checked", collected.seen, len(kinds), mostJournalled)
 	kinds = kinds[:min(len(kinds), mostJournalled)]
 	cases := make([]powershell.Case, len(kinds))
 	for i, kind := range kinds {

@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -119,16 +120,22 @@ func conditionsOf(obj client.Object) []metav1.Condition {
 	}
 }
 
-// notOlderThan lets the API server answer from its memory, with a copy that is at least as new as the object. This takes it a fraction of
-// the processor time of other readings, which matters while a test waits.
-func notOlderThan(obj client.Object) client.GetOption {
-	return &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: obj.GetResourceVersion()}}
+// readAgain replaces an object with a copy that is at least as new. It prefers the suite's cache, because tests that wait would otherwise
+// cause most of the API server's requests.
+func readAgain(ctx context.Context, obj client.Object) error {
+	key, before := client.ObjectKeyFromObject(obj), obj.GetResourceVersion()
+	if cached.Get(ctx, key, obj) == nil {
+		if order, err := resourceversion.CompareResourceVersion(obj.GetResourceVersion(), before); err == nil && order >= 0 {
+			return nil
+		}
+	}
+	return c.Get(ctx, key, obj)
 }
 
 // condition reads an object again and returns a condition as "True Reason: message".
 func condition(ctx context.Context, obj client.Object, t v1alpha1.ConditionType) func() string {
 	return func() string {
-		if err := c.Get(ctx, client.ObjectKeyFromObject(obj), obj, notOlderThan(obj)); err != nil {
+		if err := readAgain(ctx, obj); err != nil {
 			return err.Error()
 		}
 		if _, observed := declared(obj); observed < obj.GetGeneration() {
@@ -163,7 +170,7 @@ func becomesReady(ctx context.Context, objs ...client.Object) {
 // attachedTo reads a disk, and returns the members that have it. Its status may follow that of the guest cluster.
 func attachedTo(ctx context.Context, disk *v1alpha1.SharedDisk) func() ([]string, error) {
 	return func() ([]string, error) {
-		err := c.Get(ctx, client.ObjectKeyFromObject(disk), disk)
+		err := readAgain(ctx, disk)
 		return disk.Status.AttachedTo, err
 	}
 }

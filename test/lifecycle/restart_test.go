@@ -3,6 +3,7 @@ package lifecycle_test
 import (
 	"context"
 	"fmt"
+	"math"
 	"sync"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -14,7 +15,7 @@ import (
 )
 
 // stopper is a driver that stops a manager at its k-th changing batch, either before sending it or before returning its answer. It
-// sends no batches after that.
+// sends no changes after that.
 type stopper struct {
 	hostagent.Driver
 	at    int
@@ -22,6 +23,8 @@ type stopper struct {
 
 	mu      sync.Mutex
 	counted int
+	// earlier counts the running batches before the k-th. stopped is closed once they and the k-th have ended.
+	earlier sync.WaitGroup
 	stopped chan struct{}
 }
 
@@ -36,90 +39,129 @@ type stoppingAgent struct {
 }
 
 func (a stoppingAgent) Run(ctx context.Context, b hostagent.Batch) (hostagent.Results, error) {
-	lost := &hostagent.Error{Class: hostagent.OutcomeUnknown, Op: "run", Target: b.Target, Err: context.Canceled}
-	if b.Changes() {
-		last, after := a.driver.count()
-		if after || last && !a.driver.sends {
-			return nil, lost
-		}
-		if last {
-			_, _ = a.Agent.Run(ctx, b)
-			return nil, lost
-		}
+	if !b.Changes() {
+		return a.Agent.Run(ctx, b)
 	}
-	return a.Agent.Run(ctx, b)
+	switch d, n := a.driver, a.driver.count(); {
+	case n < d.at:
+		defer d.earlier.Done()
+		return a.Agent.Run(ctx, b)
+	case n == d.at:
+		if d.sends {
+			_, _ = a.Agent.Run(ctx, b)
+		}
+		d.earlier.Wait()
+		close(d.stopped)
+	default:
+		// The manager closes the session after a lost answer, which would cancel the batches that still run.
+		<-d.stopped
+	}
+	return nil, &hostagent.Error{Class: hostagent.OutcomeUnknown, Op: "run", Target: b.Target, Err: context.Canceled}
 }
 
-// count counts a changing batch, and reports whether the manager stops at it or has already stopped.
-func (d *stopper) count() (last, after bool) {
+// count counts a changing batch, and returns its number.
+func (d *stopper) count() int {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.counted++
-	if d.counted == d.at {
-		close(d.stopped)
+	if d.counted++; d.counted < d.at {
+		d.earlier.Add(1)
 	}
-	return d.counted == d.at, d.counted > d.at
+	return d.counted
 }
 
-func (d *stopper) hasStopped() bool {
-	select {
-	case <-d.stopped:
-		return true
-	default:
+// batches returns the number of changing batches so far.
+func (d *stopper) batches() int {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.counted
+}
+
+// stopsBeforeReady waits until the manager has stopped or the guest cluster is ready, and reports whether the manager has stopped.
+func (d *stopper) stopsBeforeReady(ctx context.Context, gc *v1alpha1.GuestCluster) bool {
+	GinkgoHelper()
+	Eventually(func() bool { return d.batches() >= d.at || ready(ctx, gc)() == "True Succeeded" }).WithTimeout(forming).Should(BeTrue())
+	if d.batches() < d.at {
 		return false
 	}
+	Eventually(d.stopped).Should(BeClosed())
+	return true
 }
 
 var _ = Describe("A manager that is stopped at any point and started again", func() {
 	It("repeats nothing and reaches the same final state", func(ctx SpecContext) {
-		var cases []sideCase
-		// A creation has this many changing batches: folders and copies, the disk, VMs, the class name, the starts.
-		for k := 1; k <= 8; k++ {
-			for _, sends := range []bool{false, true} {
-				cases = append(cases, isStopped(k, sends))
-			}
+		creates := func(ctx context.Context, s *site) *v1alpha1.GuestCluster {
+			return s.guestCluster(ctx, "files", template(v1alpha1.ReclaimRetain))
 		}
+		cases := stops(ctx, creates, func(ctx context.Context, s *site, gc *v1alpha1.GuestCluster) {
+			s.expectUndisturbed(ctx, gc)
+			s.expectRest(ctx, 2)
+		})
 		cases = append(cases, sideCase{"addresses", keepsAddresses}, sideCase{"deletion", isStoppedDeleting}, sideCase{"deleted while it is stopped", isDeletedWhileStopped},
 			sideCase{"at rest", isStoppedAtRest}, sideCase{"at rest with a failover cluster", failoverClusterAtRest}, sideCase{"copied before it was recorded", copiedBeforeRecorded})
 		sideBySide(ctx, cases)
 	})
 })
 
-// isStopped stops the manager at the k-th changing batch of a creation.
-func isStopped(k int, sends bool) sideCase {
-	return sideCase{fmt.Sprintf("batch %d, sent %v", k, sends), func(ctx context.Context, s *site) {
-		gc := s.restarting(ctx, k, sends, func() *v1alpha1.GuestCluster { return s.guestCluster(ctx, "files", template(v1alpha1.ReclaimRetain)) })
-		s.expectUndisturbed(ctx, gc)
-		s.expectRest(ctx, 2)
-	}}
+// stops returns cases that stop managers while they build what create asks for, and then check the result. In each case, one manager after
+// the other is stopped after a few changing batches. With -every-step, only the first manager is, and there are cases for every batch.
+func stops(ctx context.Context, create func(context.Context, *site) *v1alpha1.GuestCluster, check func(context.Context, *site, *v1alpha1.GuestCluster)) []sideCase {
+	GinkgoHelper()
+	at := func(k int, sends bool) sideCase {
+		return sideCase{fmt.Sprintf("batch %d, sent %v", k, sends), func(ctx context.Context, s *site) {
+			stop := s.stopAt(k, sends)
+			gc := create(ctx, s)
+			for stopped := 0; stop.stopsBeforeReady(ctx, gc); stopped++ {
+				Expect(stopped).To(BeNumerically("<", mostBatches), "the managers make no progress")
+				if *everyStep {
+					break
+				}
+				stop = s.stopAt(k, sends)
+			}
+			s.operator.end()
+			s.start()
+			check(ctx, s, gc)
+		}}
+	}
+	if !*everyStep {
+		// Each batch is the last one that a manager sends, and each is the first that a manager does not send. The third case has batches that
+		// run at the same time.
+		return []sideCase{at(1, true), at(2, false), at(3, true)}
+	}
+	s := newSite(ctx)
+	counter := s.stopAt(math.MaxInt, true)
+	check(ctx, s, create(ctx, s))
+	var cases []sideCase
+	for k := range counter.batches() {
+		cases = append(cases, at(k+1, false), at(k+1, true))
+	}
+	return cases
 }
 
-// restarting replaces the site's manager with one that stops at the k-th changing batch, calls do, and starts another manager after
-// the first has stopped.
-func (s *site) restarting(ctx context.Context, k int, sends bool, do func() *v1alpha1.GuestCluster) *v1alpha1.GuestCluster {
+// mostBatches is far more changing batches than any guest cluster of these specs needs.
+const mostBatches = 100
+
+// stopAt replaces the site's manager with one that stops at its k-th changing batch.
+func (s *site) stopAt(k int, sends bool) *stopper {
 	GinkgoHelper()
 	s.operator.end()
 	stop := &stopper{Driver: s.driver, at: k, sends: sends, stopped: make(chan struct{})}
 	s.startThrough(stop)
-	gc := do()
-	Eventually(stop.stopped).Should(BeClosed(), "there are %d changing batches", k)
-	s.operator.end()
-	s.start()
-	return gc
+	return stop
 }
 
 // isStoppedDeleting stops the manager during a deletion.
 func isStoppedDeleting(ctx context.Context, s *site) {
 	gc := s.guestCluster(ctx, "files", template(v1alpha1.ReclaimDelete))
 	becomesReady(ctx, gc)
-	for k := 1; k <= 3; k++ {
-		s.restarting(ctx, 1, k%2 == 0, func() *v1alpha1.GuestCluster {
-			if k == 1 {
-				s.delete(ctx, gc)
-			}
-			return gc
-		})
+	stop := s.stopAt(1, false)
+	s.delete(ctx, gc)
+	for _, sends := range []bool{true, false} {
+		Eventually(stop.stopped).Should(BeClosed())
+		stop = s.stopAt(1, sends)
 	}
+	Eventually(stop.stopped).Should(BeClosed())
+	s.operator.end()
+	s.start()
 	Eventually(gone(ctx, gc)).Should(BeTrue())
 	Eventually(func() []string { return s.files(s.namespace) }).Should(BeEmpty())
 	Expect(s.world.State().Machines).To(BeEmpty())
@@ -185,10 +227,8 @@ func failoverClusterAtRest(ctx context.Context, s *site) {
 
 // copiedBeforeRecorded checks that the operator adopts neither of two VMs in a member's folder if it has recorded neither.
 func copiedBeforeRecorded(ctx context.Context, s *site) {
-	s.operator.end()
 	// The first two batches create folders and copies, the third the disk, and the fourth and fifth the VMs.
-	stop := &stopper{Driver: s.driver, at: 5, sends: true, stopped: make(chan struct{})}
-	s.startThrough(stop)
+	stop := s.stopAt(5, true)
 	gc := s.guestCluster(ctx, "files", template(v1alpha1.ReclaimRetain))
 	Eventually(stop.stopped).Should(BeClosed())
 	Eventually(func() []hypervsim.VMState { return s.world.State().Machines }).ShouldNot(BeEmpty())

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/pkg/hypervsim"
 )
 
 // logbook has the complete log of a site's managers, at the highest verbosity.
@@ -167,13 +168,13 @@ func TestSecretsAreFound(t *testing.T) {
 
 // checkSecrets checks that the values in the namespace's Secrets are nowhere else: not in the journal, the managers' log, an event
 // or an object, and not in a file on the hosts or in the VMs. The managers must have stopped.
-func (s *site) checkSecrets(ctx context.Context) {
+func (s *site) checkSecrets(ctx context.Context, journal []hypervsim.Entry) {
 	GinkgoHelper()
 	secrets := s.keys.all()
 	if len(secrets) == 0 {
 		return
 	}
-	for where, text := range s.writings(ctx) {
+	for where, text := range s.writings(ctx, journal) {
 		if name, found := given(secrets, text); found {
 			Fail(fmt.Sprintf("%s contains Secret %s", where, name))
 		}
@@ -182,7 +183,7 @@ func (s *site) checkSecrets(ctx context.Context) {
 
 // writings returns all text about the site, by its location. It omits the disks of VMs that have not completed Windows Setup, which
 // still needs the answer file.
-func (s *site) writings(ctx context.Context) map[string]string {
+func (s *site) writings(ctx context.Context, journal []hypervsim.Entry) map[string]string {
 	GinkgoHelper()
 	out, objects := s.world.Texts(), s.objects(ctx)
 	maps.DeleteFunc(out, func(where, _ string) bool {
@@ -194,15 +195,17 @@ func (s *site) writings(ctx context.Context) map[string]string {
 		out[where] = string(encoded)
 	}
 	out["the managers' log"] = s.log.String()
-	write("the journal", s.world.Journal(0))
+	write("the journal", journal)
 	write("the state of the world", s.world.State())
 	for _, o := range objects {
 		write(fmt.Sprintf("%T %s", o, o.GetName()), o)
 	}
-	// This namespace has the events of cluster-scoped objects.
-	for _, namespace := range []string{s.namespace, metav1.NamespaceDefault} {
+	for _, which := range [][]client.ListOption{
+		{client.InNamespace(s.namespace)},
+		{client.InNamespace(metav1.NamespaceDefault), client.MatchingFields{"involvedObject.name": s.hostCluster}},
+	} {
 		var events corev1.EventList
-		Expect(c.List(ctx, &events, client.InNamespace(namespace))).To(Succeed())
+		Expect(c.List(ctx, &events, which...)).To(Succeed())
 		for _, e := range events.Items {
 			write("event "+e.Name, e)
 		}

@@ -68,6 +68,9 @@ type settings struct {
 // disturbing are facts that hold in one spec only. Each session that hangs costs 20 seconds, and other specs count refusals.
 var disturbing = []fact.ID{"psdirect-false-refusal", "psdirect-open-hangs", "psdirect-shutdown-hangs"}
 
+// everyStep gives each disturbance its own site, where several otherwise follow each other at one site.
+var everyStep = flag.Bool("every-step", false, "stop a manager or drop a connection at only one step of each guest cluster, for every step")
+
 // german makes every spec use the settings of german2025.
 var german = flag.Bool("german", false, "run Windows Server 2025 in German on all hosts and in all VMs")
 
@@ -146,11 +149,12 @@ func (s *site) shut(ctx context.Context) {
 		s.explain(ctx, 0)
 	}
 	s.checkStatuses(ctx)
-	s.checkJournal()
-	s.checkCalls()
 	s.operator.end()
 	Expect(s.guests.Close()).To(Succeed())
-	s.checkSecrets(ctx)
+	journal := s.distinctEntries()
+	checkJournal(journal)
+	s.checkCalls()
+	s.checkSecrets(ctx, journal)
 	s.world.Close()
 }
 
@@ -181,9 +185,7 @@ func (s *site) delete(ctx context.Context, obj client.Object) {
 
 // gone reports whether an object no longer exists.
 func gone(ctx context.Context, obj client.Object) func() bool {
-	return func() bool {
-		return apierrors.IsNotFound(c.Get(ctx, client.ObjectKeyFromObject(obj), obj))
-	}
+	return func() bool { return apierrors.IsNotFound(readAgain(ctx, obj)) }
 }
 
 // edit changes an object like a user with kubectl edit.

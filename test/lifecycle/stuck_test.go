@@ -162,7 +162,7 @@ var _ = Describe("A reference to a SharedDisk that does not exist", func() {
 		Eventually(func() string {
 			s.operator.skip(11 * time.Minute)
 			edit(ctx, gc, func(gc *v1alpha1.GuestCluster) { gc.Spec.Machine.CPUs = gc.Spec.Machine.CPUs%4 + 1 })
-			s.polls(3)
+			Eventually(ready(ctx, gc)).Should(Equal("False " + missing))
 			return stalled(ctx, gc)()
 		}).Should(Equal("True " + missing))
 		becomesReady(ctx, s.sharedDisk(ctx, "logs"), gc)

@@ -5,6 +5,7 @@ package lifecycle_test
 import (
 	"context"
 	"log/slog"
+	"net/http"
 	"os"
 	"strings"
 	"sync/atomic"
@@ -14,6 +15,7 @@ import (
 	"github.com/go-logr/logr"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -35,7 +37,7 @@ import (
 
 const (
 	// speed shortens the normal durations of the world.
-	speed = 100
+	speed = 200
 	// hurry is the speed of the operator's polls, relative to real time.
 	hurry = 4
 	// patience is the maximum time that the suite waits for a condition.
@@ -71,6 +73,8 @@ var (
 	api    *rest.Config
 	scheme = runtime.NewScheme()
 	c      client.WithWatch
+	// cached follows the objects in the API server, and may be behind it.
+	cached cache.Cache
 )
 
 // connect returns the path of a kubeconfig for the control plane, and sets api. All parts of the suite share one control plane: the first
@@ -96,8 +100,25 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	var err error
 	c, err = client.NewWithWatch(api, client.Options{Scheme: scheme})
 	Expect(err).NotTo(HaveOccurred())
+	startCache(ctx)
 	collectMessages(context.WithoutCancel(ctx))
 })
+
+// startCache sets cached, until the suite ends.
+func startCache(ctx context.Context) {
+	GinkgoHelper()
+	var err error
+	cached, err = cache.New(api, cache.Options{Scheme: scheme})
+	Expect(err).NotTo(HaveOccurred())
+	running, stop := context.WithCancel(context.WithoutCancel(ctx))
+	ended := make(chan error, 1)
+	go func() { ended <- cached.Start(running) }()
+	DeferCleanup(func() error {
+		stop()
+		return <-ended
+	})
+	Expect(cached.WaitForCacheSync(ctx)).To(BeTrue())
+}
 
 // operator is a manager with every controller.
 type operator struct {
@@ -122,7 +143,9 @@ func startOperator(seen *requests, driver hostagent.Driver, routes controllers.G
 	config.Wrap(seen.watch)
 	mgr, err := ctrl.NewManager(config, ctrl.Options{
 		Logger: log, Scheme: scheme, Metrics: metricsserver.Options{BindAddress: "0"}, HealthProbeBindAddress: "0",
-		Controller: controllerconfig.Controller{SkipNameValidation: new(true)},
+		// A mapper of its own would make each manager discover the API again.
+		MapperProvider: func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return c.RESTMapper(), nil },
+		Controller:     controllerconfig.Controller{SkipNameValidation: new(true)},
 		Cache: cache.Options{
 			DefaultNamespaces: map[string]cache.Config{namespace: {}},
 			ByObject: map[client.Object]cache.ByObject{

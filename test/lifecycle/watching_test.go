@@ -327,9 +327,9 @@ func wrongInStatus(obj client.Object) []string {
 }
 
 // checkJournal checks that no call ever saved a member, created a checkpoint or forced a quorum.
-func (s *site) checkJournal() {
+func checkJournal(journal []hypervsim.Entry) {
 	GinkgoHelper()
-	for _, e := range s.world.Journal(0) {
+	for _, e := range journal {
 		if e.Call == nil {
 			continue
 		}

@@ -36,11 +36,13 @@ build: ## Build the commands into bin/.
 INSTALLATION := ./test/docs ./test/install ./test/processes ./hack/charts
 
 # The longest suites start first, so that none of them runs alone at the end. Three run at the same time, because the first one mostly waits.
+# make verify runs go vet.
+LONGEST := ./test/lifecycle ./pkg/hostagent/session ./pkg/hypervsim/forward ./pkg/hostagent/winrm ./test/apivalidation ./pkg/hyperv/surface ./pkg/hostagent/ssh
+
 .PHONY: test
 test: controlplane ## Run the tests of the code, and list at the end what was skipped and why.
 	go build -o bin/test ./hack/test
-	bin/test -p 3 -timeout 40m ./test/lifecycle ./pkg/hostagent/session ./pkg/hostagent/ssh ./pkg/hypervsim/forward \
-		$$(go list ./... | grep -vxF "$$(go list $(INSTALLATION))")
+	bin/test -p 3 -vet off -timeout 40m $(LONGEST) $$(go list ./... | grep -vxF "$$(go list $(INSTALLATION))")
 
 # Argo CD and Flux need more packages than the project, so test/gitops has Go modules of its own. Their first build takes ten minutes on two
 # cores. Go would use old results, because it does not notice changes in the programs that these tests start.

@@ -89,8 +89,6 @@ type Member struct {
 	ClusterService ClusterService
 	// ClusterSilent is whether its cluster service could not report the cluster when it was last asked: it has no quorum, or is joining.
 	ClusterSilent bool
-	// NodeOutdated is whether its Windows was down at some time since the failover cluster was last asked about its state.
-	NodeOutdated bool
 	// Shares are the SMB shares that this member serves now.
 	Shares []Share
 	// Services says of each service that was asked for, by its name in lower case, whether it exists.

@@ -2,6 +2,7 @@ package guestpool_test
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -14,6 +15,8 @@ func TestFacts(t *testing.T) {
 	t.Run("cluster-query-hangs", func(t *testing.T) {
 		t.Run("no answer", clusterQueryHangs)
 		t.Run("an answer after minutes", clusterQueryIsSlow)
+		t.Run("few questions wait at a time", fewQuestionsWait)
+		t.Run("no reconcile waits for minutes", noReconcileWaits)
 		t.Run("a restart since the last answer", nodeIsOutdated)
 	})
 	t.Run("psdirect-handshake-errors", handshakeErrors)
@@ -109,27 +112,79 @@ func clusterQueryIsSlow(t *testing.T) {
 	}
 }
 
+// Questions that wait for minutes leave room on their hosts, also when reconciles ask for more readings.
+func fewQuestionsWait(t *testing.T) {
+	for clusters, want := range map[int]int{1: 1, 10: 6} {
+		bubble(t, func(_ *testing.T, b *bench) {
+			for i := range clusters {
+				key := fmt.Sprint(i)
+				b.up("a"+key, "A"+key, "hv01")
+				b.up("b"+key, "B"+key, "hv02")
+				b.form("a"+key, "b"+key)
+				b.set(key, false, "a"+key, "b"+key)
+			}
+			b.with(func() {
+				for _, w := range b.guests {
+					w.clusterHangs = true
+				}
+			})
+			pass(20 * time.Minute)
+			b.with(func() { b.mostWaiting = 0 })
+			for i := range 60 {
+				b.change("0", func(s *guestpool.Subject) { s.Questions.Features = []string{fmt.Sprint(i)} })
+			}
+			b.with(func() { b.expect("batches that wait at the same time", want, b.mostWaiting) })
+		})
+	}
+}
+
+// A change and a new reading return within a minute. After the change, the state from before it no longer counts.
+func noReconcileWaits(t *testing.T) {
+	bubble(t, func(t *testing.T, b *bench) {
+		b.sql()
+		b.form("a", "b")
+		b.set("sql", false, "a", "b")
+		b.with(func() { b.guests["a"].clusterTakes, b.guests["b"].clusterTakes = 2*time.Minute, 2*time.Minute })
+		pass(5 * time.Minute)
+		began := time.Now()
+		if err := b.pool.Refresh(t.Context(), "sql"); err != nil || b.pool.Latest("sql").Cluster == nil {
+			t.Fatalf("after a new reading, the cluster is %v: %v", b.pool.Latest("sql").Cluster, err)
+		}
+		if _, err := b.pool.Run(t.Context(), "sql", step("a")); err != nil {
+			t.Fatal(err)
+		}
+		if took, c := time.Since(began), b.pool.Latest("sql").Cluster; took > time.Minute || c != nil {
+			t.Errorf("after %v, the cluster is %+v", took, c)
+		}
+		pass(5 * time.Minute)
+		if b.pool.Latest("sql").Cluster == nil {
+			t.Error("the state of the cluster is still unknown")
+		}
+	})
+}
+
 // The last answer says that a node is up, but its Windows has restarted since, between two polls.
 func nodeIsOutdated(t *testing.T) {
 	bubble(t, func(_ *testing.T, b *bench) {
 		b.sql()
 		b.form("a", "b")
 		b.set("sql", false, "a", "b")
-		outdated := func() []bool {
-			first, _ := b.pool.Latest("sql").Member("a")
-			second, _ := b.pool.Latest("sql").Member("b")
-			return []bool{first.NodeOutdated, second.NodeOutdated}
+		nodes := func() (states []guest.NodeState) {
+			for _, n := range b.pool.Latest("sql").Cluster.Nodes {
+				states = append(states, n.State)
+			}
+			return states
 		}
-		b.expect("at first", []bool{false, false}, outdated())
+		b.expect("at first", []guest.NodeState{guest.NodeUp, guest.NodeUp}, nodes())
 		b.with(func() {
 			b.guests["b"].state, b.guests["a"].clusterTakes, b.guests["b"].clusterTakes = "Off", 2*time.Minute, 2*time.Minute
 		})
 		b.set("sql", false, "a", "b")
 		b.with(func() { b.guests["b"].state = "Running" })
 		b.poll()
-		b.expect("after the restart", []bool{false, true}, outdated())
+		b.expect("after the restart", []guest.NodeState{guest.NodeUp, guest.NodeUnknown}, nodes())
 		pass(5 * time.Minute)
-		b.expect("after the next answer", []bool{false, false}, outdated())
+		b.expect("after the next answer", []guest.NodeState{guest.NodeUp, guest.NodeUp}, nodes())
 	})
 }
 

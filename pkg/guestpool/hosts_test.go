@@ -21,6 +21,9 @@ import (
 
 // fakeHosts is a host cluster with guests in its VMs.
 type fakeHosts struct {
+	// waiting counts the batches that wait for a slow guest now, and mostWaiting is the highest count.
+	waiting, mostWaiting int
+
 	mu     sync.Mutex
 	guests map[string]*windows
 	// fails is the error that a host's agent returns.
@@ -188,6 +191,11 @@ func (h *fakeHosts) Run(ctx context.Context, b hostagent.Batch) (hostagent.Resul
 	<-time.After(time.Second)
 	results, takes, err := h.answer(b)
 	if takes > 0 {
+		h.with(func() {
+			h.waiting++
+			h.mostWaiting = max(h.mostWaiting, h.waiting)
+		})
+		defer h.with(func() { h.waiting-- })
 		select {
 		case <-time.After(takes):
 		case <-ctx.Done():

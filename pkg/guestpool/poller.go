@@ -116,7 +116,7 @@ func (po *poller) round(ctx context.Context, which func(*subject) (*reading, boo
 		if !picked {
 			continue
 		}
-		s.due = false
+		s.due, r.background = false, true
 		asks = append(asks, p.begin(r)...)
 		if s.publish() {
 			changed = append(changed, s.key)
@@ -234,7 +234,7 @@ func (p *Pool) askApart(ctx context.Context, hosts Hosts, asks []*ask) {
 	var wait sync.WaitGroup
 	for _, a := range asks {
 		if a.patient {
-			wait.Go(func() { p.askAlone(ctx, hosts, a) })
+			p.askPatiently(ctx, hosts, a)
 			continue
 		}
 		slots <- struct{}{}
@@ -274,6 +274,15 @@ func (p *Pool) setAsking(a, underWay *ask) {
 		defer p.mu.Unlock()
 		a.member.asking = underWay
 	}
+}
+
+// askFurther sends a request that follows from an answer.
+func (p *Pool) askFurther(ctx context.Context, hosts Hosts, a *ask) {
+	if a.patient {
+		p.askPatiently(ctx, hosts, a)
+		return
+	}
+	p.askOne(ctx, hosts, a)
 }
 
 func (p *Pool) askOne(ctx context.Context, hosts Hosts, a *ask) {
@@ -367,7 +376,7 @@ func (p *Pool) takeAll(ctx context.Context, hosts Hosts, asks []*ask, answers []
 	p.mu.Unlock()
 	p.notify(changed)
 	for _, a := range next {
-		p.askOne(ctx, hosts, a)
+		p.askFurther(ctx, hosts, a)
 	}
 	p.follow(ctx, hosts, moved)
 }
@@ -407,6 +416,6 @@ func (p *Pool) follow(ctx context.Context, hosts Hosts, moved []*ask) {
 			a.host, a.address = a.member.host, a.member.address
 		}
 		p.mu.Unlock()
-		p.askOne(ctx, hosts, a)
+		p.askFurther(ctx, hosts, a)
 	}
 }

@@ -28,6 +28,8 @@ type reading struct {
 	no int
 	// poll reports whether this is a regular poll, which skips some members.
 	poll bool
+	// background reports whether no reconcile waits for the answers.
+	background bool
 	// written is the VM that the operator has just changed. Only this member reports its own state, unless othersDiffer: then the change
 	// may affect other members too. With namesDiffer, the domain is read as well.
 	written                   string
@@ -69,7 +71,7 @@ type ask struct {
 
 // apart reports whether the request needs its own batch, because it may delay others or because it can only be sent alone.
 func (a *ask) apart() bool {
-	return a.directory != nil || a.member.hangs || a.network() != nil || a.patient
+	return a.directory != nil || a.member.hangs || a.network() != nil || a.cluster && a.member.slow
 }
 
 // timeout returns how long the guest may take for its answer.
@@ -218,7 +220,7 @@ func (p *Pool) askNextReporter(r *reading) bool {
 	var candidates []Member
 	for _, want := range r.s.want.Members {
 		m := r.s.members[hyperv.Key(want.VMID)]
-		if m != nil && !r.asked[hyperv.Key(want.VMID)] && r.s.rank(want) < rankNever && (!r.poll || !m.slow || p.mayAwait(r.s, m)) {
+		if m != nil && !r.asked[hyperv.Key(want.VMID)] && r.s.rank(want) < rankNever && (!r.background || !m.slow || p.mayAwait(r.s, m)) {
 			candidates = append(candidates, want)
 		}
 	}

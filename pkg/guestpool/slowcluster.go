@@ -1,6 +1,7 @@
 package guestpool
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -16,30 +17,38 @@ const (
 	// slowTimeout limits a question about the failover cluster for a member that did not answer the last one in time. The slowest answer that
 	// was reported from a real cluster took four and a half minutes.
 	slowTimeout = 5 * time.Minute
-	// slowAtOnce limits the polls that wait so long on one host, because each of them takes one of its eight runspaces.
+	// slowAtOnce limits the requests that wait so long on one host, because each of them takes one of its eight runspaces.
 	slowAtOnce = 3
 	// clusterLasts is how long the last known state of the failover cluster stays valid during that time.
 	clusterLasts = 10 * time.Minute
 )
 
-// addCluster adds the failover cluster to the topics. A member that is slow with it gets more time, and reports its own state too, because
-// polls skip it in the meantime.
+// addCluster adds the failover cluster to the topics. A member that timed out before gets more time, unless a reconcile waits for it. It
+// reports its own state too, because polls skip it in the meantime.
 func (p *Pool) addCluster(a *ask) {
 	a.cluster = true
-	if m := a.member; m.slow && !m.hangs {
+	if m := a.member; m.slow && !m.hangs && a.reading.background {
 		a.patient, m.awaitedUntil = true, p.clock.Now().Add(slowTimeout)
 		a.addItself()
 	}
 }
 
-// stopWaiting records that a request has ended, so that polls may wait for another slow member.
+// askPatiently starts a request that may take minutes. Nothing else waits for it.
+func (p *Pool) askPatiently(ctx context.Context, hosts Hosts, a *ask) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	a.member.awaitedUntil = p.clock.Now().Add(slowTimeout)
+	p.goes(func() { p.askAlone(ctx, hosts, a) })
+}
+
+// stopWaiting records that a request has ended, so that the pool may wait for another slow member.
 func (a *ask) stopWaiting() {
 	if a.patient {
 		a.member.awaitedUntil = time.Time{}
 	}
 }
 
-// mayAwait reports whether a poll may wait for a slow member: for one member of each guest cluster, and for a few on each host.
+// mayAwait reports whether the pool may wait for a slow member: for one member of each guest cluster, and for a few on each host.
 func (p *Pool) mayAwait(s *subject, m *member) bool {
 	if p.awaitsCluster(s) {
 		return false
@@ -65,7 +74,12 @@ func (p *Pool) isAwaited(m *member) bool { return m.host != "" && p.clock.Now().
 // withoutCluster returns the request that follows a timeout of a question about the failover cluster. It finds out whether the guest itself
 // answers. After that, the next poll asks another member about the cluster, or gives this one more time.
 func (p *Pool) withoutCluster(a *ask) *ask {
-	a.member.slow, a.member.awaitedUntil = true, p.clock.Now().Add(guestTimeout)
+	if a.member.slow = true; !p.isAwaited(a.member) {
+		a.member.awaitedUntil = p.clock.Now().Add(guestTimeout)
+	}
+	if r := a.reading; r.written != "" {
+		r.s.setCluster(nil, r.no) // a plan with the state from before the change would repeat it
+	}
 	itself := *a
 	itself.cluster, itself.patient, itself.validation = false, false, ""
 	itself.addItself()

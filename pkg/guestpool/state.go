@@ -188,10 +188,12 @@ func (s *subject) isEarly() bool {
 
 // snapshot combines what is known. It returns nil before the first answer.
 func (s *subject) snapshot() *guest.Snapshot {
-	next := &guest.Snapshot{Members: map[string]guest.Member{}, Cluster: s.cluster}
+	next := &guest.Snapshot{Members: map[string]guest.Member{}, Cluster: s.validCluster()}
 	for key, m := range s.members {
 		if m.seen {
-			next.Members[key] = s.factsOf(m)
+			facts := m.facts
+			facts.ClusterSilent = m.mute && facts.Answered
+			next.Members[key] = facts
 		}
 	}
 	if s.latest == nil && len(next.Members) == 0 {
@@ -209,10 +211,22 @@ func (s *subject) snapshot() *guest.Snapshot {
 	return next
 }
 
-// factsOf returns the last answer of a member, with what the pool knows about its node.
-func (s *subject) factsOf(m *member) guest.Member {
-	facts := m.facts
-	facts.ClusterSilent = m.mute && facts.Answered
-	facts.NodeOutdated = s.cluster != nil && m.downAt >= s.clusterNo
-	return facts
+// validCluster returns the state of the failover cluster. A node that was up is unknown if its Windows has been down since the question.
+func (s *subject) validCluster() *guest.Cluster {
+	if s.cluster == nil {
+		return nil
+	}
+	valid := *s.cluster
+	valid.Nodes = slices.Clone(valid.Nodes)
+	for _, want := range s.want.Members {
+		if m := s.members[hyperv.Key(want.VMID)]; m == nil || m.downAt < s.clusterNo {
+			continue
+		}
+		for i := range valid.Nodes {
+			if n := &valid.Nodes[i]; n.State == guest.NodeUp && strings.EqualFold(n.Name, s.nameOf(want)) {
+				n.State = guest.NodeUnknown
+			}
+		}
+	}
+	return &valid
 }

@@ -91,7 +91,7 @@ func (c Call) Carried() (Batch, bool) {
 	return nested.Batch, carried
 }
 
-// Patience returns how long a batch may take that changes something, or has a call that takes long.
+// Patience returns the time limit for a batch that changes something or has a long call.
 func (b Batch) Patience() time.Duration {
 	longest := 2 * time.Minute
 	for _, c := range b.Calls {

@@ -124,8 +124,8 @@ func (in *Input) nodeUp(c *guest.Cluster, m failover.Member) status.Fact {
 func (in *Input) nodeState(c *guest.Cluster, n guest.Node, m failover.Member) status.Fact {
 	windows, _ := in.Guests.Member(m.VMID)
 	switch {
-	case n.State == guest.NodeUp && windows.NodeOutdated:
-		return status.False(v1alpha1.ReasonWaitingForGuest, fmt.Sprintf("waiting for %s to report whether %s is up again", c.Name, m.Name))
+	case n.State == guest.NodeUnknown && windows.Answered:
+		return status.False(v1alpha1.ReasonWaitingForGuest, fmt.Sprintf("waiting for %s to report whether %s is up", c.Name, m.Name))
 	case n.State == guest.NodeUp:
 		return status.True(v1alpha1.ReasonSucceeded, "")
 	case n.State == guest.NodePaused && m.Leaving:

@@ -197,14 +197,12 @@ func TestClusterConditions(t *testing.T) {
 			formed: status.False(v1alpha1.ReasonClusterNameOffline, "the name of FILES-CL is not online: Cluster Name is offline, address 10.0.1.20 failed; "+
 				"payments.SQL-9 uses this address; give that VM another address; the name then comes online by itself"),
 		},
-		"a node has restarted since the cluster reported it as up": {
+		"the state of a node is unknown": {
 			differs: func(in *Input) {
-				key := hyperv.Key(in.Clustering.Members[1].VMID)
-				restarted := in.Guests.Members[key]
-				restarted.NodeOutdated = true
-				in.Guests.Members[key] = restarted
+				node(guest.NodeUnknown)(in)
+				in.Guests.Members = map[string]guest.Member{hyperv.Key(in.Clustering.Members[1].VMID): {Answered: true}}
 			},
-			formed: status.False(v1alpha1.ReasonWaitingForGuest, "waiting for FILES-CL to report whether FILES-2 is up again"),
+			formed: status.False(v1alpha1.ReasonWaitingForGuest, "waiting for FILES-CL to report whether FILES-2 is up"),
 		},
 		"a node is paused": {
 			differs: node(guest.NodePaused),

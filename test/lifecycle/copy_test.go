@@ -12,7 +12,7 @@ import (
 
 var _ = Describe("A copy of an image whose host fails", func() {
 	It("starts again, on another host while the first is down, and on the first host if it is back", func(ctx SpecContext) {
-		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Durations.CopyPerGiB = 70 * time.Second }})
+		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Durations.CopyPerGiB = 35 * time.Second }})
 
 		By("losing the host")
 		first := s.guestCluster(ctx, "first", noDisks)

@@ -217,7 +217,7 @@ var _ = Describe("Deletion", func() {
 	It("waits for a host that is down, and reports this", func(ctx SpecContext) {
 		s := newSite(ctx, settings{model: func(m *hypervsim.Model) {
 			// This is long enough to observe the state in between.
-			m.Durations.Detection = 20 * time.Minute
+			m.Durations.Detection = 10 * time.Minute
 		}})
 		gc := s.guestCluster(ctx, "files", template(v1alpha1.ReclaimDelete))
 		becomesReady(ctx, gc)

@@ -154,7 +154,7 @@ var _ = Describe("A role whose owner's host fails", func() {
 	It("is not available until another member serves it", func(ctx SpecContext) {
 		s := newSite(ctx, settings{model: func(m *hypervsim.Model) {
 			// The hosts notice the failure some time before the failover cluster does.
-			m.Durations.Resiliency, m.Durations.NodeDetection = 2*time.Hour, 20*time.Minute
+			m.Durations.Resiliency, m.Durations.NodeDetection = time.Hour, 10*time.Minute
 		}})
 		s.giveAccounts(ctx)
 		gc := s.guestCluster(ctx, "files", failover)
@@ -280,6 +280,8 @@ func (s *site) lies(ctx context.Context, gc *v1alpha1.GuestCluster, since int) f
 	DeferCleanup(watch.Stop)
 	var mu sync.Mutex
 	var out []string
+	// alone has the members whose node was unknown while the failover cluster was known. That is right only for a member that was down.
+	alone := map[string]string{}
 	add := func(format string, a ...any) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -300,7 +302,12 @@ func (s *site) lies(ctx context.Context, gc *v1alpha1.GuestCluster, since int) f
 			unseen := strings.Contains(conditionsText(gc), "Formed Unknown")
 			for _, m := range gc.Status.Members {
 				up, unknown := m.NodeState == v1alpha1.NodeUp, m.NodeState == v1alpha1.NodeUnknown
-				if unseen != unknown || !up && !unknown && !s.wasDown(m.Name, since) {
+				switch {
+				case unknown && !unseen:
+					mu.Lock()
+					alone[m.Name] = conditionsText(gc)
+					mu.Unlock()
+				case unseen != unknown || !up && !unknown && !s.wasDown(m.Name, since):
 					add("%s is reported as %s: %s", m.Name, m.NodeState, conditionsText(gc))
 				}
 			}
@@ -309,7 +316,13 @@ func (s *site) lies(ctx context.Context, gc *v1alpha1.GuestCluster, since int) f
 	return func() []string {
 		mu.Lock()
 		defer mu.Unlock()
-		return slices.Clone(out)
+		all := slices.Clone(out)
+		for member, conditions := range alone {
+			if !s.wasDown(member, since) {
+				all = append(all, member+" is reported as Unknown: "+conditions)
+			}
+		}
+		return all
 	}
 }
 

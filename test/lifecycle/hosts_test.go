@@ -61,7 +61,7 @@ var _ = Describe("Placement", func() {
 	It("is reported while one host is lost and another is drained, and repaired with one migration when the host is back", func(ctx SpecContext) {
 		s := newSite(ctx, settings{model: func(m *hypervsim.Model) {
 			// This is long enough to observe the state in between.
-			m.Durations.Detection, m.Durations.Resiliency = 10*time.Minute, 200*time.Second
+			m.Durations.Detection, m.Durations.Resiliency = 5*time.Minute, 100*time.Second
 		}})
 		web := s.guestCluster(ctx, "web", members(3))
 		becomesReady(ctx, web)

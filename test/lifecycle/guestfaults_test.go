@@ -157,7 +157,7 @@ var _ = Describe("The domain of a failover cluster", func() {
 	})
 
 	It("is joined again by members that lost power while they joined", func(ctx SpecContext) {
-		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Durations.JoinDomain = 30 * time.Minute }})
+		s := newSite(ctx, settings{model: func(m *hypervsim.Model) { m.Durations.JoinDomain = 15 * time.Minute }})
 		_, err := s.world.AddFault(hypervsim.Fault{Cmdlet: "Add-Computer", Kind: hypervsim.Delay}) // counts the calls when they arrive
 		Expect(err).NotTo(HaveOccurred())
 		Expect(s.world.PrepareComputerAccount("FILES-1", "OU=Clusters,DC=corp,DC=example", "join")).To(Succeed())

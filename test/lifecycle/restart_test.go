@@ -110,12 +110,12 @@ func stops(ctx context.Context, create func(context.Context, *site) *v1alpha1.Gu
 		return sideCase{fmt.Sprintf("batch %d, sent %v", k, sends), func(ctx context.Context, s *site) {
 			stop := s.stopAt(k, sends)
 			gc := create(ctx, s)
-			for stopped := 0; stop.stopsBeforeReady(ctx, gc); stopped++ {
-				Expect(stopped).To(BeNumerically("<", mostBatches), "the managers make no progress")
-				if *everyStep {
-					break
-				}
-				stop = s.stopAt(k, sends)
+			stopped := stop.stopsBeforeReady(ctx, gc)
+			// With -every-step, the last cases may have fewer batches than were counted: members that boot at the same time share some.
+			Expect(stopped || *everyStep).To(BeTrue(), "a manager is stopped")
+			for managers := 1; stopped && !*everyStep; managers++ {
+				Expect(managers).To(BeNumerically("<", mostBatches), "the managers make no progress")
+				stopped = s.stopAt(k, sends).stopsBeforeReady(ctx, gc)
 			}
 			s.operator.end()
 			s.start()

@@ -37,7 +37,7 @@ import (
 
 const (
 	// speed shortens the normal durations of the world.
-	speed = 200
+	speed = 100
 	// hurry is the speed of the operator's polls, relative to real time.
 	hurry = 4
 	// patience is the maximum time that the suite waits for a condition.

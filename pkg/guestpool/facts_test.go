@@ -116,18 +116,7 @@ func clusterQueryIsSlow(t *testing.T) {
 func fewQuestionsWait(t *testing.T) {
 	for clusters, want := range map[int]int{1: 1, 10: 6} {
 		bubble(t, func(_ *testing.T, b *bench) {
-			for i := range clusters {
-				key := fmt.Sprint(i)
-				b.up("a"+key, "A"+key, "hv01")
-				b.up("b"+key, "B"+key, "hv02")
-				b.form("a"+key, "b"+key)
-				b.set(key, false, "a"+key, "b"+key)
-			}
-			b.with(func() {
-				for _, w := range b.guests {
-					w.clusterHangs = true
-				}
-			})
+			b.hangingClusters(clusters)
 			pass(20 * time.Minute)
 			b.with(func() { b.mostWaiting = 0 })
 			for i := range 60 {

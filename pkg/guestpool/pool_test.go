@@ -294,20 +294,25 @@ func TestBudgetWithADomainAccount(t *testing.T) {
 	})
 }
 
+// hangingClusters polls n failover clusters on two hosts, whose members then stop answering questions about them.
+func (b *bench) hangingClusters(n int) {
+	for i := range n {
+		key := fmt.Sprint(i)
+		b.up("a"+key, "A"+key, "hv01")
+		b.up("b"+key, "B"+key, "hv02")
+		b.form("a"+key, "b"+key)
+		b.set(key, false, "a"+key, "b"+key)
+	}
+	b.with(func() {
+		for _, w := range b.guests {
+			w.clusterHangs = true
+		}
+	})
+}
+
 func TestBudgetWhileClustersDoNotAnswer(t *testing.T) {
 	bubble(t, func(t *testing.T, b *bench) {
-		for i := range 20 {
-			key := fmt.Sprint(i)
-			b.up("a"+key, "A"+key, "hv01")
-			b.up("b"+key, "B"+key, "hv02")
-			b.form("a"+key, "b"+key)
-			b.set(key, false, "a"+key, "b"+key)
-		}
-		b.with(func() {
-			for _, w := range b.guests {
-				w.clusterHangs = true
-			}
-		})
+		b.hangingClusters(20)
 		pass(5 * time.Minute)
 		b.batches()
 		const polls = 10

@@ -4,11 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 	"time"
-
-	"guestclustering.io/operator/pkg/guest"
-	"guestclustering.io/operator/pkg/hyperv"
 )
 
 // While a node is down, or the cluster's name cannot come online, questions about the failover cluster can take minutes. This does not mean
@@ -111,28 +107,4 @@ func (p *Pool) isClusterSlow(s *subject) bool {
 		}
 	}
 	return false
-}
-
-// keepCluster keeps the last known state of the failover cluster, except for nodes that do not answer: they may be down, and their roles
-// may be moving to another node.
-func (s *subject) keepCluster() {
-	kept := *s.cluster
-	kept.Nodes, kept.Groups = slices.Clone(kept.Nodes), slices.Clone(kept.Groups)
-	silent := map[string]bool{}
-	for _, want := range s.want.Members {
-		if m := s.members[hyperv.Key(want.VMID)]; m != nil && !m.facts.Answered {
-			silent[strings.ToLower(s.nameOf(want))] = true
-		}
-	}
-	for i := range kept.Nodes {
-		if n := &kept.Nodes[i]; silent[strings.ToLower(n.Name)] {
-			n.State = guest.NodeUnknown
-		}
-	}
-	for i := range kept.Groups {
-		if g := &kept.Groups[i]; silent[strings.ToLower(g.OwnerNode)] && g.State == "Online" {
-			g.State = "Pending"
-		}
-	}
-	s.cluster = &kept
 }

@@ -95,25 +95,6 @@ func (s *subject) reachesMore() bool {
 	})
 }
 
-// noteDown records the members whose Windows is down now, because it may be up again by the next reading.
-func (p *Pool) noteDown(s *subject) {
-	hosts := s.hosts()
-	for _, want := range s.want.Members {
-		if m := s.members[hyperv.Key(want.VMID)]; m != nil && wayTo(hosts, want, false).down {
-			m.downAt = p.readings
-			s.publish() // the caller reads the snapshot again when the hosts show a change
-		}
-	}
-}
-
-// nameOf returns the computer name that a member has reported, or else the one that it will get.
-func (s *subject) nameOf(want Member) string {
-	if m := s.members[hyperv.Key(want.VMID)]; m.facts.Answered && m.facts.ComputerName != "" {
-		return m.facts.ComputerName
-	}
-	return want.Name
-}
-
 func (s *subject) setCluster(c *guest.Cluster, no int) {
 	if no < s.clusterNo {
 		return
@@ -209,24 +190,4 @@ func (s *subject) snapshot() *guest.Snapshot {
 		next.Validation = s.validation
 	}
 	return next
-}
-
-// validCluster returns the state of the failover cluster. A node that was up is unknown if its Windows has been down since the question.
-func (s *subject) validCluster() *guest.Cluster {
-	if s.cluster == nil {
-		return nil
-	}
-	valid := *s.cluster
-	valid.Nodes = slices.Clone(valid.Nodes)
-	for _, want := range s.want.Members {
-		if m := s.members[hyperv.Key(want.VMID)]; m == nil || m.downAt < s.clusterNo {
-			continue
-		}
-		for i := range valid.Nodes {
-			if n := &valid.Nodes[i]; n.State == guest.NodeUp && strings.EqualFold(n.Name, s.nameOf(want)) {
-				n.State = guest.NodeUnknown
-			}
-		}
-	}
-	return &valid
 }

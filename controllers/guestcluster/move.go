@@ -2,7 +2,6 @@ package guestcluster
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 
 	"guestclustering.io/operator/api/v1alpha1"
 	"guestclustering.io/operator/pkg/execute"
-	"guestclustering.io/operator/pkg/hostagent/direct"
 	"guestclustering.io/operator/pkg/plan"
 )
 
@@ -47,14 +45,13 @@ func isMoving(gc *v1alpha1.GuestCluster) bool {
 }
 
 // noteMove records that a role was moved on request. If the failover cluster refused that, only the request has failed, not the guest cluster.
-// A refused account that may work in a moment does not end the request.
 func (w *work) noteMove() {
 	key := w.Clustering.Move.Key()
 	isMove := func(s plan.Step) bool { return s.Key == key }
 	w.MoveSent = slices.ContainsFunc(w.Outcome.Done(v1alpha1.ReasonFailingOver), isMove)
 	w.Outcome.Failures = slices.DeleteFunc(w.Outcome.Failures, func(f execute.Failure) bool {
 		_, blocks := execute.Outcome{Failures: []execute.Failure{f}}.Verdicts()
-		if !isMove(f.Step) || len(blocks) == 0 || errors.Is(f.Err, direct.ErrDoubtful) {
+		if !isMove(f.Step) || len(blocks) == 0 {
 			return false
 		}
 		w.MoveFailure = blocks[0].Message

@@ -7,7 +7,6 @@ import (
 	"guestclustering.io/operator/pkg/desired"
 	"guestclustering.io/operator/pkg/execute"
 	"guestclustering.io/operator/pkg/hostagent"
-	"guestclustering.io/operator/pkg/hostagent/direct"
 	"guestclustering.io/operator/pkg/plan"
 	"guestclustering.io/operator/pkg/plan/failover"
 	"guestclustering.io/operator/pkg/report"
@@ -28,9 +27,6 @@ func TestResultOfAMove(t *testing.T) {
 		"done":    {sent: true},
 		"refused": {err: refused, class: hostagent.Forbidden, failure: "move role FS: " + refused.Error()},
 		"lost":    {err: &hostagent.Error{Class: hostagent.OutcomeUnknown}, class: hostagent.OutcomeUnknown, failures: 1},
-		"account refused for a moment": {
-			err: &hostagent.Error{Class: hostagent.Unauthenticated, Err: direct.ErrDoubtful}, class: hostagent.Unauthenticated, failures: 1,
-		},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -20,6 +20,7 @@ func TestFacts(t *testing.T) {
 		t.Run("a restart since the last answer", nodeIsOutdated)
 	})
 	t.Run("psdirect-handshake-errors", handshakeErrors)
+	t.Run("psdirect-false-refusal", stepIsRefused)
 }
 
 // While a node is down, the other nodes answer questions about themselves, but not about the failover cluster.
@@ -201,5 +202,34 @@ func handshakeErrors(t *testing.T) {
 				b.expect("later", "SQL-A, Disabled as "+string(as), states(b.pool.Latest("sql"))["a"])
 			})
 		})
+	}
+}
+
+// A step that is the first to be refused only waits, so that neither the guest cluster nor a request to move a role fails.
+func stepIsRefused(t *testing.T) {
+	for as, user := range map[guest.Account]string{guest.LocalAccount: local, guest.DomainAccount: operator} {
+		for password, want := range map[string]error{"right": nil, "changed": hostagent.Unauthenticated} {
+			t.Run(string(as)+" is "+password, func(t *testing.T) {
+				bubble(t, func(t *testing.T, b *bench) {
+					accept := func(password string) {
+						b.with(func() { b.guests["a"].passwords = map[string]string{user: password} })
+					}
+					b.sql()
+					accept("right")
+					b.reset("sql", guestpool.Subject{Hosts: b.fakeHosts, Forming: true, PollInterval: interval, Members: []guestpool.Member{{
+						VMID: "a", Name: "SQL-A", SetUp: true, Account: as, Credentials: map[guest.Account]hostagent.Credential{as: credential(user, "right")},
+					}}})
+					accept("none for a moment")
+					if _, err := b.pool.Run(t.Context(), "sql", step("a")); !errors.Is(err, hostagent.Busy) {
+						t.Errorf("the first step gives %v, want Busy", err)
+					}
+					accept(password)
+					pass(10 * time.Minute)
+					if _, err := b.pool.Run(t.Context(), "sql", step("a")); !errors.Is(err, want) {
+						t.Errorf("a later step gives %v, want %v", err, want)
+					}
+				})
+			})
+		}
 	}
 }

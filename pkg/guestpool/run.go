@@ -82,8 +82,9 @@ func (p *Pool) soon(key string) {
 // that member and the failover cluster before it returns, whatever the result, in the same round trip if possible. If the VM has moved to
 // another host, so that nothing can have run, Run tries once more there.
 //
-// An error comes from the host's agent, or is an *hostagent.Error about the guest as direct.Unwrap returns it. Run sends nothing to a
-// member that cannot be reached or that refused its account, and no batch that logs on with another account that was refused.
+// An error comes from the host's agent, or is an *hostagent.Error about the guest as direct.Unwrap returns it. A refusal of the account
+// that may be temporary has the class Busy. Run sends nothing to a member that cannot be reached or that refused its account, and no batch
+// that logs on with another account that was refused.
 func (p *Pool) Run(ctx context.Context, key string, b hostagent.Batch) (hostagent.Results, error) {
 	e, err := p.delivery(key, b)
 	if err != nil {
@@ -189,7 +190,7 @@ func (p *Pool) carry(ctx context.Context, e *delivery) (hostagent.Results, error
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if hostagent.ClassOf(err) == hostagent.Unauthenticated && isOfGuest(err) {
-		p.failed(e.member, err, e.as, e.want)
+		err = p.refusedStep(e, err)
 	}
 	if err == nil {
 		p.accepted(e.as)
@@ -199,6 +200,15 @@ func (p *Pool) carry(ctx context.Context, e *delivery) (hostagent.Results, error
 		e.member.goesDown = p.clock.Now().Add(goingDown)
 	}
 	return results, err
+}
+
+// refusedStep records that the guest refused the account of a batch. Until the refusal counts, the caller only has to wait.
+func (p *Pool) refusedStep(e *delivery, err error) error {
+	p.failed(e.member, err, e.as, e.want)
+	if e.member.refused[e.as.name].counts {
+		return err
+	}
+	return choice{account: e.as, later: true, doubted: true}.err(e.want.VMID)
 }
 
 // mayRestart reports whether the guest may have received a request to restart.

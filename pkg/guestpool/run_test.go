@@ -367,9 +367,9 @@ func TestRefusedStepCountsAsRefusal(t *testing.T) {
 		b.sql()
 		b.set("sql", true, "a", "b")
 		b.with(func() { b.guests["a"].passwords[local], b.guests["a"].tries = "another", 0 })
-		for _, want := range []hostagent.Class{hostagent.Unauthenticated, hostagent.Busy} {
-			if _, err := b.pool.Run(t.Context(), "sql", step("a")); !errors.Is(err, want) {
-				t.Errorf("got %v, want %s", err, want)
+		for range 2 {
+			if _, err := b.pool.Run(t.Context(), "sql", step("a")); !errors.Is(err, hostagent.Busy) {
+				t.Errorf("got %v, want Busy", err)
 			}
 		}
 		b.with(func() { b.expect("sessions", 1, b.guests["a"].tries) })

@@ -50,7 +50,11 @@ func (r *Reconciler) confirmPlan(ctx context.Context, key string, w *work) {
 		removes = len(w.MemberPlan.Steps) > 0
 	}
 	prepares := slices.ContainsFunc(w.MemberPlan.Steps, func(s plan.Step) bool { return s.Reason == v1alpha1.ReasonPreparingDisks })
-	if (isNew && removes || prepares) && r.Guests.Refresh(ctx, key) == nil {
+	read := r.Guests.Refresh
+	if isNew && removes {
+		read = r.Guests.Confirm
+	}
+	if (isNew && removes || prepares) && read(ctx, key) == nil {
 		r.plan(w)
 	}
 }

@@ -105,7 +105,7 @@ func (p *Pool) received(a account, err error) {
 	s, now := p.accountStates[a.digest], p.clock.Now()
 	switch {
 	case err == nil:
-		p.accepted(a)
+		p.accepted(a, now)
 		return
 	case hostagent.ClassOf(err) == hostagent.Unauthenticated:
 		s.refused = s.refused.again(a, err, now)
@@ -181,10 +181,13 @@ func (p *Pool) heard(a account, err error) {
 	p.accountStates[a.digest] = s
 }
 
-// accepted records that an account was accepted. Guest clusters that waited for this are read at once.
-func (p *Pool) accepted(a account) {
+// accepted records when an account was accepted, unless something newer is known. Guest clusters that waited for this are read at once.
+func (p *Pool) accepted(a account, at time.Time) {
 	before := p.accountStates[a.digest]
-	p.accountStates[a.digest] = accountState{accepted: p.clock.Now()}
+	if before.accepted.After(at) || before.refused.at.After(at) {
+		return
+	}
+	p.accountStates[a.digest] = accountState{accepted: at}
 	delete(p.guesses, a.identity)
 	if before.isRight() && !before.suspect {
 		return

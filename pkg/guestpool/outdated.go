@@ -10,39 +10,53 @@ import (
 
 // The last answer about a failover cluster can be minutes old. This file corrects the parts of it that the pool knows to be outdated.
 
-// keepCluster keeps the last known state of the failover cluster, except for nodes that do not answer: they may be down, and their roles
-// may be moving to another node.
+// keepCluster keeps the last known state of the failover cluster, except for nodes that do not answer: they may have gone down, and their
+// roles may be moving to another node.
 func (s *subject) keepCluster() {
 	isSilent := func(m *member) bool { return !m.facts.Answered }
-	kept := s.withUnknown(func(n guest.Node) bool { return s.isNodeOf(n.Name, isSilent) })
-	kept.Groups = slices.Clone(kept.Groups)
-	for i := range kept.Groups {
-		if g := &kept.Groups[i]; g.State == "Online" && s.isNodeOf(g.OwnerNode, isSilent) {
-			g.State = "Pending"
-		}
-	}
-	s.cluster = kept
+	kept := *s.cluster
+	kept.Nodes = unknownIf(kept.Nodes, func(n guest.Node) bool { return n.State != guest.NodeDown && s.isNodeOf(n.Name, isSilent) })
+	kept.Groups = s.pendingOn(kept.Groups, isSilent)
+	s.cluster, s.late = &kept, true
 }
 
-// validCluster returns the state of the failover cluster. A node that was up is unknown if its Windows has been down since the question.
+// validCluster returns the state of the failover cluster without what a member's restart has outdated since the question. A node that was
+// up is unknown. If the next answer may take minutes, its roles are pending, and a node that was down is unknown once it runs again.
 func (s *subject) validCluster() *guest.Cluster {
 	if s.cluster == nil {
 		return nil
 	}
 	wasDown := func(m *member) bool { return m.downAt >= s.clusterNo }
-	return s.withUnknown(func(n guest.Node) bool { return n.State == guest.NodeUp && s.isNodeOf(n.Name, wasDown) })
+	isBack := func(m *member) bool { return wasDown(m) && m.host != "" }
+	valid := *s.cluster
+	valid.Nodes = unknownIf(valid.Nodes, func(n guest.Node) bool { return n.State == guest.NodeUp && s.isNodeOf(n.Name, wasDown) })
+	if s.late {
+		valid.Nodes = unknownIf(valid.Nodes, func(n guest.Node) bool { return n.State == guest.NodeDown && s.isNodeOf(n.Name, isBack) })
+		valid.Groups = s.pendingOn(valid.Groups, wasDown)
+	}
+	return &valid
 }
 
-// withUnknown returns a copy of the failover cluster in which the matching nodes have an unknown state.
-func (s *subject) withUnknown(matches func(guest.Node) bool) *guest.Cluster {
-	c := *s.cluster
-	c.Nodes = slices.Clone(c.Nodes)
-	for i, n := range c.Nodes {
+// unknownIf returns a copy of the nodes in which the matching ones have an unknown state.
+func unknownIf(nodes []guest.Node, matches func(guest.Node) bool) []guest.Node {
+	nodes = slices.Clone(nodes)
+	for i, n := range nodes {
 		if matches(n) {
-			c.Nodes[i].State = guest.NodeUnknown
+			nodes[i].State = guest.NodeUnknown
 		}
 	}
-	return &c
+	return nodes
+}
+
+// pendingOn returns a copy of the groups in which those that are online on matching members are pending.
+func (s *subject) pendingOn(groups []guest.Group, matches func(*member) bool) []guest.Group {
+	groups = slices.Clone(groups)
+	for i, g := range groups {
+		if g.State == "Online" && s.isNodeOf(g.OwnerNode, matches) {
+			groups[i].State = "Pending"
+		}
+	}
+	return groups
 }
 
 // isNodeOf reports whether a node is a matching member.

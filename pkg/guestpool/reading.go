@@ -34,6 +34,8 @@ type reading struct {
 	// may affect other members too. With namesDiffer, the domain is read as well.
 	written                   string
 	othersDiffer, namesDiffer bool
+	// confirms reports whether a step that cannot be undone depends on the answer about the failover cluster.
+	confirms bool
 	// busy are the hosts that still process the questions of an earlier poll.
 	busy map[string]bool
 	asks []*ask
@@ -42,6 +44,9 @@ type reading struct {
 	asked                       map[string]bool
 	reported, waiting, deferred bool
 }
+
+// outdates reports whether earlier answers about the failover cluster no longer count, even if this reading gets none.
+func (r *reading) outdates() bool { return r.written != "" || r.confirms }
 
 // ask is what one guest is asked in one session.
 type ask struct {
@@ -287,9 +292,9 @@ func (p *Pool) noReporterLeft(r *reading) {
 		}
 	}
 	switch {
-	case p.isClusterSlow(r.s):
+	case !r.outdates() && p.isClusterSlow(r.s):
 		r.s.keepCluster()
-	case p.awaitsCluster(r.s):
+	case !r.outdates() && p.awaitsCluster(r.s):
 		r.s.cluster = nil // unlike with setCluster, the awaited answer still counts
 	default:
 		r.s.setCluster(nil, r.no)
@@ -374,7 +379,7 @@ func (p *Pool) take(a *ask, results hostagent.Results, err error) *ask {
 	}
 	a.stopWaiting()
 	if a.cluster && hostagent.ClassOf(err) == hostagent.Timeout {
-		return p.withoutCluster(a)
+		return p.afterTimeout(a)
 	}
 	p.polled(a, err)
 	if s.members[hyperv.Key(a.want.VMID)] == a.member && a.reading.no >= a.member.no {
@@ -458,7 +463,7 @@ func (p *Pool) takeMember(a *ask, results hostagent.Results, err error) {
 	var facts guest.Member
 	if err == nil {
 		m.answers(a.as)
-		p.accepted(a.as)
+		p.accepted(a.as, p.loggedOnAt(a))
 		if !a.itself {
 			return
 		}
@@ -492,8 +497,9 @@ func (p *Pool) takeCluster(a *ask, results hostagent.Results, err error) {
 	c, err := inventory.DecodeCluster(hyperv.Key(a.want.VMID), results)
 	a.member.mute = err != nil
 	if err == nil {
-		a.reading.reported, a.reading.s.reportedAt = true, p.clock.Now()
-		a.reading.s.setCluster(c, a.reading.no)
+		s := a.reading.s
+		a.reading.reported, s.reportedAt, s.late = true, p.clock.Now(), a.member.slow
+		s.setCluster(c, a.reading.no)
 	}
 }
 

@@ -15,15 +15,25 @@ import (
 	"guestclustering.io/operator/pkg/hyperv/winlog"
 )
 
-// Refresh reads all members of a guest cluster now and waits for their answers.
+// Refresh reads all members of a guest cluster now and waits for their answers. A failover cluster that answers slowly keeps its last known
+// state.
 func (p *Pool) Refresh(ctx context.Context, key string) error {
+	return p.refresh(ctx, key, reading{})
+}
+
+// Confirm is Refresh before a step that cannot be undone. The state of a slow failover cluster is unknown until it answers a new question.
+func (p *Pool) Confirm(ctx context.Context, key string) error {
+	return p.refresh(ctx, key, reading{confirms: true})
+}
+
+func (p *Pool) refresh(ctx context.Context, key string, r reading) error {
 	p.mu.Lock()
 	_, err := p.subject(key)
 	p.mu.Unlock()
 	if err != nil {
 		return err
 	}
-	p.readNow(ctx, key, reading{})
+	p.readNow(ctx, key, r)
 	return nil
 }
 
@@ -193,7 +203,7 @@ func (p *Pool) carry(ctx context.Context, e *delivery) (hostagent.Results, error
 		err = p.refusedStep(e, err)
 	}
 	if err == nil {
-		p.accepted(e.as)
+		p.accepted(e.as, p.clock.Now())
 		p.loggedOn(e.subject, e.batch, results, p.received)
 	}
 	if e.mayRestart(results, err) {

@@ -34,7 +34,20 @@ func (p *Pool) askPatiently(ctx context.Context, hosts Hosts, a *ask) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	a.member.awaitedUntil = p.clock.Now().Add(slowTimeout)
-	p.goes(func() { p.askAlone(ctx, hosts, a) })
+	own := *a
+	a.trials = nil // they end with the request, not with its caller
+	p.goes(func() {
+		defer p.abandon([]*ask{&own})
+		p.askAlone(ctx, hosts, &own)
+	})
+}
+
+// loggedOnAt returns when the guest accepted the account of a request that it has now answered.
+func (p *Pool) loggedOnAt(a *ask) time.Time {
+	if a.patient {
+		return a.began
+	}
+	return p.clock.Now()
 }
 
 // stopWaiting records that a request has ended, so that the pool may wait for another slow member.
@@ -67,14 +80,24 @@ func (p *Pool) awaitsCluster(s *subject) bool {
 
 func (p *Pool) isAwaited(m *member) bool { return m.host != "" && p.clock.Now().Before(m.awaitedUntil) }
 
-// withoutCluster returns the request that follows a timeout of a question about the failover cluster. It finds out whether the guest itself
+// afterTimeout returns the request that follows a timeout of a question about the failover cluster, unless its account was refused
+// elsewhere during the minutes of waiting.
+func (p *Pool) afterTimeout(a *ask) *ask {
+	itself := p.withoutCluster(a)
+	if a.patient && !p.isStillChosen(a) {
+		return nil
+	}
+	return itself
+}
+
+// withoutCluster returns a request that timed out without its question about the failover cluster, to find out whether the guest itself
 // answers. After that, the next poll asks another member about the cluster, or gives this one more time.
 func (p *Pool) withoutCluster(a *ask) *ask {
 	if a.member.slow = true; !p.isAwaited(a.member) {
 		a.member.awaitedUntil = p.clock.Now().Add(guestTimeout)
 	}
-	if r := a.reading; r.written != "" {
-		r.s.setCluster(nil, r.no) // a plan with the state from before the change would repeat it
+	if r := a.reading; r.outdates() {
+		r.s.setCluster(nil, r.no)
 	}
 	itself := *a
 	itself.cluster, itself.patient, itself.validation = false, false, ""

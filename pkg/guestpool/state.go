@@ -27,6 +27,8 @@ type subject struct {
 	cluster, known *guest.Cluster
 	clusterNo      int
 	reportedAt     time.Time
+	// late reports whether cluster comes from a slow answer, or is kept while there is none.
+	late bool
 
 	// directory is the answer to directoryAsked. If there is none, directoryFailure is the reason.
 	directory        *guest.Directory

@@ -125,9 +125,14 @@ func (p *Pool) released(asks []*ask) []*ask {
 		p.end(a.after)
 	}
 	asks = slices.DeleteFunc(asks, func(a *ask) bool {
-		c := p.choose(a.reading.s, a.member, a.want)
-		return !c.ok || c.digest != a.as.digest || a.directory != nil && p.mayLogOn(a.reading.s, a.batch()).refused
+		return !p.isStillChosen(a) || a.directory != nil && p.mayLogOn(a.reading.s, a.batch()).refused
 	})
 	p.takeTurns(asks)
 	return asks
+}
+
+// isStillChosen reports whether a request that has waited may still use its account.
+func (p *Pool) isStillChosen(a *ask) bool {
+	c := p.choose(a.reading.s, a.member, a.want)
+	return c.ok && c.digest == a.as.digest
 }

@@ -280,18 +280,10 @@ func (s *subject) unlessForming(rank int) int {
 	return rank
 }
 
-// noReporterLeft handles the case that no member is left to ask, unless members that may know will be asked soon, or still process the
-// questions of an earlier poll.
+// noReporterLeft decides what is known about the failover cluster when no member is left to ask.
 func (p *Pool) noReporterLeft(r *reading) {
-	if r.deferred {
-		return
-	}
-	for _, m := range r.s.members {
-		if r.busy[m.host] || r.poll && m.asking != nil && m.asking.cluster && !m.asking.patient && m.asking.reading.no < r.no {
-			return
-		}
-	}
 	switch {
+	case r.expectsAnswer():
 	case !r.outdates() && p.isClusterSlow(r.s):
 		r.s.keepCluster()
 	case !r.outdates() && p.awaitsCluster(r.s):
@@ -299,6 +291,17 @@ func (p *Pool) noReporterLeft(r *reading) {
 	default:
 		r.s.setCluster(nil, r.no)
 	}
+}
+
+// expectsAnswer reports whether members that may know the failover cluster will be asked soon, or still process the questions of an
+// earlier poll.
+func (r *reading) expectsAnswer() bool {
+	for _, m := range r.s.members {
+		if r.busy[m.host] || r.poll && m.asking != nil && m.asking.cluster && !m.asking.patient && m.asking.reading.no < r.no {
+			return true
+		}
+	}
+	return r.deferred
 }
 
 // askDomain lets a member query the domain, if needed.

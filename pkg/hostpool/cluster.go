@@ -421,10 +421,11 @@ func (c *Cluster) readHost(ctx context.Context, name string, no int) {
 	c.facts.setHost(name, h, no, err)
 }
 
-// askHost reads a host. A cmdlet fails if its VM leaves the host at that moment, as each live migration ends. Then it reads the host again.
+// askHost reads a host. A cmdlet fails if its VM leaves the host at that moment, as each live migration ends, and two answers can contradict
+// each other if a VM changes between them. Then it reads the host again.
 func (c *Cluster) askHost(ctx context.Context, name string) (hyperv.Host, error) {
 	h, err := c.askHostOnce(ctx, name)
-	if errors.Is(err, hostagent.NotFound) {
+	if errors.Is(err, hostagent.NotFound) || errors.Is(err, inventory.ErrContradiction) {
 		return c.askHostOnce(ctx, name)
 	}
 	return h, err

@@ -338,6 +338,14 @@ func hostValues(h *hyperv.Host, cmdlet string, c hostagent.Call) []hostagent.Obj
 			}
 		}
 		return out
+	case "Get-Item":
+		return []hostagent.Object{{"FullName": gold + `\Images\ws2022.vhdx`}}
+	case "Get-VMProcessor":
+		return objects(h.Machines, func(vm hyperv.Machine) hostagent.Object { return hostagent.Object{"VMId": vm.ID} })
+	case "Get-VMScsiController":
+		return objects(h.Machines, func(vm hyperv.Machine) hostagent.Object {
+			return hostagent.Object{"VMId": vm.ID, "ControllerNumber": 0}
+		})
 	case "Get-VMHardDiskDrive":
 		var out []hostagent.Object
 		for _, vm := range h.Machines {

@@ -142,6 +142,7 @@ func init() {
 		"isclustered":           func(m *machine) any { return m.role != nil },
 		"memoryassigned":        func(m *machine) any { return m.memoryAssigned() },
 		"harddrives":            func(m *machine) any { return driveViews(m.drives) },
+		"dvddrives":             func(m *machine) any { return dvdDriveViews(m.dvdDrives) },
 		"networkadapters":       func(m *machine) any { return adapterViews(m.adapters) },
 	}
 	for _, s := range vmSettings {

@@ -27,6 +27,14 @@ var dvdDriveClass = properties[*dvdDrive]{
 
 func dvdDriveView(d *dvdDrive) object { return view[*dvdDrive]{d, dvdDriveClass, "DVD Drive"} }
 
+func dvdDriveViews(drives []*dvdDrive) []any {
+	out := make([]any, len(drives))
+	for i, d := range drives {
+		out[i] = dvdDriveView(d)
+	}
+	return out
+}
+
 // dvdDriveAt returns the DVD drive at a SCSI location, or nil.
 func (m *machine) dvdDriveAt(number, location int64) *dvdDrive {
 	for _, d := range m.dvdDrives {

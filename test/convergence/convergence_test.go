@@ -71,14 +71,20 @@ func TestConvergence(t *testing.T) {
 	})
 }
 
-// history plays acts on a new site, in its own synctest bubble.
-func history(t *testing.T, happened []act) error {
-	var err error
+// history plays acts on a new site.
+func history(t *testing.T, happened []act) (err error) {
+	onNewSite(t, func(t *testing.T, s *site) { err = s.play(t.Context(), happened) })
+	return err
+}
+
+// onNewSite runs a test in its own synctest bubble.
+func onNewSite(t *testing.T, test func(*testing.T, *site)) {
 	synctest.Test(t, func(t *testing.T) {
-		world, werr := hypervsim.New(hypervsim.DefaultModel(), hypervsim.NewManualClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)))
-		if werr != nil {
-			t.Fatal(werr)
+		world, err := hypervsim.New(hypervsim.DefaultModel(), hypervsim.NewManualClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)))
+		if err != nil {
+			t.Fatal(err)
 		}
+		defer world.Close()
 		s := &site{world: world, record: newRecord()}
 		s.restart = func() {
 			if s.operator != nil {
@@ -87,11 +93,9 @@ func history(t *testing.T, happened []act) error {
 			s.operator = start(t.Context(), s.record, world)
 		}
 		s.restart()
-		err = s.play(t.Context(), happened)
-		s.operator.pool.Close()
-		world.Close()
+		defer func() { s.operator.pool.Close() }()
+		test(t, s)
 	})
-	return err
 }
 
 func (s *site) play(ctx context.Context, happened []act) error {

@@ -9,9 +9,6 @@ import (
 	"guestclustering.io/operator/pkg/hyperv/cmdlet"
 )
 
-// ownDrives is the property with which a VM lists its drives. It shows whether an empty answer of "Get-VMHardDiskDrive" is true.
-const ownDrives = "HardDrives.Path"
-
 // Drives returns a batch that reads all VMs of a host and their drives. Polls read only the drives of the operator's own VMs.
 func Drives(host string) hostagent.Batch {
 	machines := cmdlet.Machines("machines")
@@ -30,8 +27,7 @@ func DecodeDrives(host string, results hostagent.Results) ([]hyperv.Machine, err
 		// Without any VM, the second call fails.
 		return nil, nil
 	}
-	hasDrives := func(vm hostagent.Object) bool { return len(vm.Texts(ownDrives)) > 0 }
-	if err := cmp.Or(results.Need("drives"), confirmed(results, "drives", "machines", hasDrives, "VMs with disks, but no drives")); err != nil {
+	if err := cmp.Or(results.Need("drives"), drivesConfirmed(results, results.ByID("machines").Values)); err != nil {
 		return nil, fmt.Errorf("reading the drives on host %s: %w", host, err)
 	}
 	of := map[string]*hyperv.Configuration{}

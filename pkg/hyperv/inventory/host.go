@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/netip"
-	"slices"
 	"strings"
 
 	"guestclustering.io/operator/pkg/hostagent"
@@ -59,18 +58,6 @@ func DecodeHostState(name string, results hostagent.Results) (hyperv.Host, error
 	return h, nil
 }
 
-// confirmed returns an error if a call has no rows although an object of another call shows that it must have some.
-func confirmed(results hostagent.Results, id, other string, shows func(hostagent.Object) bool, contradiction string) error {
-	if len(results.ByID(id).Values) == 0 && slices.ContainsFunc(results.ByID(other).Values, shows) {
-		return fmt.Errorf("%w: it returns %s", hostagent.Protocol, contradiction)
-	}
-	return nil
-}
-
-func machinesConfirmed(results hostagent.Results) error {
-	return confirmed(results, "machines", "adapters", isOfMachine, "network adapters of VMs, but no VMs")
-}
-
 // complete returns an error if an answer is not complete. A single VM with a broken registration is enough to make Get-VM fail on a host.
 func complete(results hostagent.Results) error {
 	if err := results.Need("os", "host", "switches"); err != nil {
@@ -84,17 +71,7 @@ func complete(results hostagent.Results) error {
 	if err := results.Need("adapters"); err != nil {
 		return err
 	}
-	return cmp.Or(rows(results, "os", "host"), machinesConfirmed(results),
-		confirmed(results, "switches", "adapters", isOnSwitchOfHost, "its own network adapters on virtual switches, but no switches"))
-}
-
-// isOnSwitchOfHost reports whether an adapter belongs to the host itself. Unlike the adapter of a VM, it cannot outlive its switch.
-func isOnSwitchOfHost(adapter hostagent.Object) bool {
-	return adapter.Bool("IsManagementOs") && adapter.Text("SwitchName") != ""
-}
-
-func isOfMachine(adapter hostagent.Object) bool {
-	return hyperv.MachineID(adapter.Text("VMId")) != "" && !adapter.Bool("IsManagementOs")
+	return cmp.Or(rows(results, "os", "host"), hostConfirmed(results))
 }
 
 func addMachines(h *hyperv.Host, results hostagent.Results) {
@@ -137,7 +114,9 @@ func Configurations(host string, ids []string) hostagent.Batch {
 	for i, id := range ids {
 		name := fmt.Sprint(idVM, i)
 		names = append(names, name)
-		calls = append(calls, cmdlet.MachineConfiguration(name, id))
+		vm := cmdlet.MachineConfiguration(name, id)
+		vm.Select = append(vm.Select, ownDrives, ownDVDDrives, ownAdapters)
+		calls = append(calls, vm)
 	}
 	calls = append(calls, cmdlet.Drives("drives", names), cmdlet.DVDDrives("dvdDrives", names), cmdlet.Controllers("controllers", names), cmdlet.Addresses("addresses", names))
 	return read(host, append(calls, cmdlet.FurtherSettings(names)...)...)
@@ -150,7 +129,7 @@ func AddConfigurations(h *hyperv.Host, results hostagent.Results) error {
 		// If all VMs have left, the calls for the drives had nothing to read.
 		return nil
 	}
-	if err := results.Need("drives", "dvdDrives", "controllers"); err != nil {
+	if err := cmp.Or(results.Need("drives", "dvdDrives", "controllers"), devicesConfirmed(h, results)); err != nil {
 		return fmt.Errorf("reading configurations on host %s: %w", h.Name, err)
 	}
 	each := func(id string, add func(*hyperv.Configuration, hostagent.Object)) {
@@ -195,15 +174,21 @@ func addAddresses(c *hyperv.Configuration, o hostagent.Object) {
 
 func configurations(results hostagent.Results) map[string]*hyperv.Configuration {
 	found := map[string]*hyperv.Configuration{}
-	for _, r := range results {
-		if !strings.HasPrefix(r.ID, idVM) {
-			continue
-		}
-		for _, o := range r.Values {
-			found[hyperv.Key(o.Text("Id"))] = settings(o)
-		}
+	for _, o := range configured(results) {
+		found[hyperv.Key(o.Text("Id"))] = settings(o)
 	}
 	return found
+}
+
+// configured returns the VMs in the answer to Configurations.
+func configured(results hostagent.Results) []hostagent.Object {
+	var machines []hostagent.Object
+	for _, r := range results {
+		if strings.HasPrefix(r.ID, idVM) {
+			machines = append(machines, r.Values...)
+		}
+	}
+	return machines
 }
 
 func settings(vm hostagent.Object) *hyperv.Configuration {

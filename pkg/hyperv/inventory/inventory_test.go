@@ -238,10 +238,11 @@ func TestIncompleteAnswersAreRefused(t *testing.T) {
 func TestEmptyAnswersAreCompared(t *testing.T) {
 	host := func(r hostagent.Results) error { _, err := inventory.DecodeHostState("hv01", r); return err }
 	drives := func(r hostagent.Results) error { _, err := inventory.DecodeDrives("hv01", r); return err }
+	devices := func(r hostagent.Results) error { return inventory.AddConfigurations(&hyperv.Host{}, r) }
 	rows := func(values ...hostagent.Object) *hostagent.Result {
 		return &hostagent.Result{State: hostagent.Done, Values: values}
 	}
-	vm := hostagent.Object{"Id": idA, "HardDrives.Path": folderA + `\os.vhdx`}
+	vm := hostagent.Object{"Id": idA, "HardDrives": []any{"Hard Drive"}}
 	cases := map[string]struct {
 		decode  func(hostagent.Results) error
 		answers map[string]*hostagent.Result
@@ -249,13 +250,17 @@ func TestEmptyAnswersAreCompared(t *testing.T) {
 	}{
 		"no VMs, but their adapters":         {host, map[string]*hostagent.Result{"machines": rows()}, hostagent.Protocol},
 		"no switches, but an adapter on one": {host, map[string]*hostagent.Result{"switches": rows()}, hostagent.Protocol},
+		"no files, and no error":             {host, map[string]*hostagent.Result{"files": rows()}, hostagent.Protocol},
+		"no DVD drives, but a VM with one":   {devices, map[string]*hostagent.Result{"vm0": rows(hostagent.Object{"Id": idA, "DVDDrives": []any{"DVD Drive"}}), "dvdDrives": rows()}, hostagent.Protocol},
+		"only a VM without a DVD drive":      {devices, map[string]*hostagent.Result{"dvdDrives": rows()}, nil},
+		"no processors":                      {devices, map[string]*hostagent.Result{"Get-VMProcessor": rows()}, hostagent.Protocol},
 		"an empty host":                      {host, map[string]*hostagent.Result{"machines": rows(), "switches": rows(), "adapters": rows()}, nil},
 		"no VMs before a deletion":           {drives, map[string]*hostagent.Result{"machines": rows()}, hostagent.Protocol},
 		"no drives, but a VM with a disk":    {drives, map[string]*hostagent.Result{"machines": rows(vm), "drives": rows()}, hostagent.Protocol},
 		"only a VM without a disk":           {drives, map[string]*hostagent.Result{"machines": rows(hostagent.Object{"Id": idA}), "drives": rows()}, nil},
 	}
 	for name, tc := range cases {
-		results := recorded(t, "host")
+		results := append(recorded(t, "host"), recorded(t, "configurations")...)
 		for id, r := range tc.answers {
 			results = with(results, id, r)
 		}

@@ -1,6 +1,7 @@
 package execute
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
@@ -74,23 +75,25 @@ func (f Failure) isOfGuest() bool {
 }
 
 func verdictOn(f Failure) verdict {
-	known, otherwise := verdicts, verdict{reason: v1alpha1.ReasonHostFailed}
 	if f.Step.Batch.Target.VM != "" {
-		known, otherwise = guestVerdicts, verdict{reason: v1alpha1.ReasonGuestRefused, blocks: true}
-		if advice, ok := f.Step.Advice[f.Class]; ok && f.isOfGuest() {
-			return advised(f, advice)
-		}
-		if f.Step.Refusal != "" && f.isOfGuest() && f.Class != hostagent.Unauthenticated {
-			return verdict{reason: f.Step.Refusal, blocks: true}
-		}
-		if f.Class == hostagent.Unsupported && f.Step.Reason == v1alpha1.ReasonInstallingFeatures {
-			otherwise = lacksFeature
-		}
+		return verdictInGuest(f)
 	}
-	if v, ok := known[f.Class]; ok {
-		return v
+	v := cmp.Or(verdicts[f.Class], verdict{reason: v1alpha1.ReasonHostFailed})
+	v.advice = cmp.Or(f.Step.Advice[f.Class], v.advice)
+	return v
+}
+
+func verdictInGuest(f Failure) verdict {
+	if advice, ok := f.Step.Advice[f.Class]; ok && f.isOfGuest() {
+		return advised(f, advice)
 	}
-	return otherwise
+	if f.Step.Refusal != "" && f.isOfGuest() && f.Class != hostagent.Unauthenticated {
+		return verdict{reason: f.Step.Refusal, blocks: true}
+	}
+	if f.Class == hostagent.Unsupported && f.Step.Reason == v1alpha1.ReasonInstallingFeatures {
+		return lacksFeature
+	}
+	return cmp.Or(guestVerdicts[f.Class], verdict{reason: v1alpha1.ReasonGuestRefused, blocks: true})
 }
 
 // advised returns the verdict on an error with advice. A missing right, an unknown error, and what an application lacks do not pass by themselves.

@@ -48,7 +48,7 @@ type Step struct {
 	SetsSharesOf string
 	// Optional is the ID of the batch's last call if the step also succeeds without it.
 	Optional string
-	// Advice is what to do about guest errors, by class. Such an error may pass by itself, except for a missing right (Forbidden) and an
+	// Advice is what to do about errors, by class. In a guest, such an error may pass by itself, except for a missing right (Forbidden) and an
 	// unknown error (Internal).
 	Advice map[hostagent.Class]string
 	// Refusal is the reason for the object if the guest itself refuses the step, whatever the error; empty for the usual reason of the error. A

@@ -443,8 +443,16 @@ func (r *repair) finish() {
 	}
 	r.plan.step(Step{
 		Key: r.key(), Reason: reason, Describe: fmt.Sprintf("%s on %s: %s", r.m.Name, r.vm.HostName, strings.Join(r.does, ", ")),
-		Batch: change(r.vm.HostName, calls...), Attaches: r.attaching, Optional: optional,
+		Batch: change(r.vm.HostName, calls...), Attaches: r.attaching, Optional: optional, Advice: r.advice(),
 	})
+}
+
+// advice says what to do if Windows refuses to detach a disk because a member on another host has it open.
+func (r *repair) advice() map[hostagent.Class]string {
+	if r.vm.Off() || !slices.ContainsFunc(r.leaving, func(path string) bool { return path != "" }) {
+		return nil
+	}
+	return map[hostagent.Class]string{hostagent.Busy: "if the disk stays in use, shut the members down one after the other; the operator detaches it and starts each member again"}
 }
 
 // awaitGuest waits for the heartbeat. The message stays the same from the start on, so that a start causes one event.

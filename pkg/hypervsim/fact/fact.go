@@ -47,6 +47,9 @@ var disputed = []ID{
 	"winrm-sealed-answer-end",
 }
 
+// Disputed returns the facts that a model can declare untrue.
+func Disputed() []ID { return slices.Clone(disputed) }
+
 // World says which disputed facts are true in a world. In the zero World, all of them are.
 type World struct {
 	untrue []ID

@@ -74,3 +74,19 @@ func TestFacts(t *testing.T) {
 		ok(t, agent.Close())
 	})
 }
+
+// An agent that was not used for an hour still works.
+func TestSessionSurvivesAPause(t *testing.T) {
+	s, _ := newRack(t)
+	clock := clocktesting.NewFakeClock(time.Now())
+	s.config.Clock = clock
+	agent, err := s.driver().Open(t.Context(), hostagent.Target{Host: s.config.Hosts[0].Name})
+	ok(t, err)
+	_, err = agent.Run(t.Context(), reading)
+	ok(t, err)
+	clock.Step(time.Hour)
+	results, err := agent.Run(t.Context(), reading)
+	ok(t, err)
+	ok(t, results.Err())
+	ok(t, agent.Close())
+}

@@ -95,6 +95,30 @@ func aChangeOutlivesTheOperator(t *testing.T, a *authority) {
 	await(t, func() bool { return r.shells() == 0 })
 }
 
+// A session that was not used for an hour continues in the same shell, with each way to log on.
+func TestSessionSurvivesAPause(t *testing.T) {
+	a := newAuthority(t)
+	for name, newMode := range modes(a) {
+		t.Run(name, func(t *testing.T) {
+			clock := clocktesting.NewFakeClock(time.Now())
+			m := newMode(t)
+			m.clock = clock
+			r := newCluster(t, a, m, wsman.Limits{})
+			agent := r.open(t, r.driver(t), "hv01")
+			for range 2 {
+				results, err := agent.Run(t.Context(), hostagent.Batch{OnError: hostagent.Stop, Calls: []hostagent.Call{{ID: "host", Cmdlet: "Get-VMHost"}}})
+				if err != nil || results.Err() != nil {
+					t.Fatalf("got %+v, %v", results, err)
+				}
+				clock.Step(time.Hour)
+			}
+			if n := len(r.commandLines()); n != 1 {
+				t.Errorf("%d processes were started, want 1", n)
+			}
+		})
+	}
+}
+
 // await waits for a change by another goroutine.
 func await(t *testing.T, holds func() bool) {
 	t.Helper()

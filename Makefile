@@ -37,7 +37,8 @@ INSTALLATION := ./test/docs ./test/install ./test/processes ./hack/charts
 
 # The longest suites start first, so that none of them runs alone at the end. Three run at the same time, because the first one mostly waits.
 # make verify runs go vet.
-LONGEST := ./test/lifecycle ./pkg/hostagent/session ./pkg/hypervsim/forward ./pkg/hostagent/winrm ./test/apivalidation ./pkg/hyperv/surface ./pkg/hostagent/ssh
+LONGEST := ./test/lifecycle ./pkg/hostagent/session ./pkg/hypervsim/forward ./pkg/hostagent/winrm ./test/apivalidation ./pkg/hyperv/surface ./pkg/hostagent/ssh \
+	./cmd/kubectl-guestcluster ./test/reach ./pkg/plan/failover ./test/controlplane
 
 .PHONY: test
 test: controlplane ## Run the tests of the code, and list at the end what was skipped and why.

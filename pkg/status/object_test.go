@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -204,7 +205,9 @@ func (s sink) Patch(_ context.Context, e *eventsv1.Event, _ []byte) (*eventsv1.E
 }
 
 // Only the same text counts as a repetition, whatever has changed in the object's status since then.
-func TestRepeatedEvents(t *testing.T) {
+func TestRepeatedEvents(t *testing.T) { synctest.Test(t, repeatedEvents) }
+
+func repeatedEvents(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
@@ -215,6 +218,7 @@ func TestRepeatedEvents(t *testing.T) {
 	if err := broadcaster.StartRecordingToSinkWithContext(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+	synctest.Wait() // at its start, the broadcaster sends all series that exist by then
 	recorder := broadcaster.NewRecorder(scheme, "test")
 	stalled := func(message string) []metav1.Condition {
 		return []metav1.Condition{{Type: string(v1alpha1.ConditionStalled), Status: metav1.ConditionTrue, Reason: string(v1alpha1.ReasonPoolFull), Message: message}}

@@ -104,7 +104,7 @@ func (h *fakeHosts) up(id, name, host string) *windows {
 		name: name, host: host, state: "Running", heartbeat: "OkApplicationsUnknown", service: "Disabled", booted: time.Now(),
 		passwords: map[string]string{local: "local-1"},
 	}
-	h.guests[id] = w
+	h.with(func() { h.guests[id] = w })
 	return w
 }
 

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/netip"
 	"slices"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -57,8 +58,11 @@ func simulatedWith(t *testing.T, model hypervsim.Model, test func(site)) {
 		racks := hostpool.New(t.Context(), clock.RealClock{}, func(hostpool.Change) {})
 		defer racks.Close()
 		var snapshots []string
+		var mu sync.Mutex
 		var pool *guestpool.Pool
 		pool = guestpool.New(t.Context(), clock.RealClock{}, parseReport, func(key string) {
+			mu.Lock()
+			defer mu.Unlock()
 			s := fmt.Sprint(states(pool.Latest(key)))
 			if len(snapshots) == 0 || snapshots[len(snapshots)-1] != s {
 				snapshots = append(snapshots, s)

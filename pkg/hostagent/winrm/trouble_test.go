@@ -141,6 +141,7 @@ func TestAHostThatHangs(t *testing.T) {
 	}
 	// No one else waits for it.
 	r.open(t, d, "hv02")
+	r.hosts["hv01"].ClearFaults() // on a busy computer, the time is over before the request arrives
 	agent := r.open(t, d, "hv01")
 	r.hosts["hv01"].AddFault(wsman.Fault{Kind: wsman.Hang, Action: wsman.Send, Count: 1})
 	ctx, cancel = context.WithTimeout(t.Context(), 100*time.Millisecond)

@@ -46,7 +46,10 @@ func (h *host) disks() []storageObject {
 	own := record{"number": int64(0), "bustype": busSAS, "location": "PCI Slot 1 : Adapter 0 : Port 0", "isoffline": false}
 	out := []storageObject{{class: diskClass, record: own}}
 	for _, m := range h.mounts {
-		r := record{"number": m.number, "bustype": busFileBacked, "location": m.file.path, "isoffline": false}
+		r := record{
+			"number": m.number, "bustype": busFileBacked, "location": m.file.path, "guid": m.file.disk.partitions.GUID,
+			"isoffline": m.offline, "isreadonly": m.readOnly,
+		}
 		out = append(out, storageObject{class: diskClass, mount: m, record: r})
 	}
 	if !h.world.facts.Holds("vhd-foreign-mounts") {
@@ -98,31 +101,65 @@ func (c *call) storageManagement(objects []storageObject) error {
 	return nil
 }
 
-// invokeCIMMethod answers Invoke-CimMethod for the method that named functions call on partitions. Like Windows, it returns errors as
+// storageMethods are the methods that named functions call, by class and name in lower case. Like those of Windows, they return errors as
 // numbers.
+var storageMethods = map[string]func(*call, storageObject) int64{
+	"msft_disk.online": (*call).online, "msft_disk.setattributes": (*call).setAttributes, "msft_partition.addaccesspath": (*call).addAccessPath,
+}
+
+// invokeCIMMethod answers Invoke-CimMethod.
 func invokeCIMMethod(c *call) error {
-	method := c.text("MethodName")
+	name := c.text("MethodName")
 	o, _ := c.args["inputobject"].(storageObject)
-	if o.class != partitionClass || !strings.EqualFold(method, "AddAccessPath") {
-		return refuse("MetadataError", "0x80041055", "HRESULT 0x80041055", method, "The simulator does not support method %q.", method)
+	method, known := storageMethods[strings.ToLower(o.class+"."+name)]
+	switch {
+	case !known:
+		return refuse("MetadataError", "0x80041055", "HRESULT 0x80041055", name, "The simulator does not support method %q.", name)
+	case !slices.Contains(c.host.mounts, o.mount):
+		c.emit(record{"returnvalue": invalidParameter})
+	default:
+		c.emit(record{"returnvalue": method(c, o)})
 	}
-	c.emit(record{"returnvalue": c.addAccessPath(o)})
 	return nil
+}
+
+// methodFlag returns a Boolean argument of a method, and whether the call has it.
+func (c *call) methodFlag(name string) (value, given bool) {
+	arguments, _ := c.args["arguments"].(map[string]any)
+	value, given = arguments[name].(bool)
+	return value, given
+}
+
+// online is the method of MSFT_Disk ("Online method of the MSFT_Disk class").
+func (c *call) online(o storageObject) int64 {
+	o.mount.bringOnline()
+	c.did("brought " + o.mount.file.path + " online")
+	return 0
+}
+
+// setAttributes is the method of MSFT_Disk. Only IsReadOnly is simulated ("SetAttributes method of the MSFT_Disk class").
+func (c *call) setAttributes(o storageObject) int64 {
+	readOnly, given := c.methodFlag("IsReadOnly")
+	if !given {
+		return invalidParameter
+	}
+	o.mount.readOnly = readOnly
+	c.did("changed the attributes of " + o.mount.file.path)
+	return 0
 }
 
 // addAccessPath is the method of MSFT_Partition. It assigns the next free drive letter ("AddAccessPath method of the
 // MSFT_Partition class").
 func (c *call) addAccessPath(o storageObject) int64 {
-	arguments, _ := c.args["arguments"].(map[string]any)
-	wantsLetter, _ := arguments["AssignDriveLetter"].(bool)
+	wantsLetter, _ := c.methodFlag("AssignDriveLetter")
 	switch {
-	case !wantsLetter || !slices.Contains(c.host.mounts, o.mount):
+	case !wantsLetter:
 		return invalidParameter
 	case o.record["gpttype"] != dataPartition:
 		return hiddenPartition
 	case o.mount.letter != "":
 		return accessPathInUse
-	case o.mount.isDuplicate():
+	case o.mount.offline, o.mount.duplicate:
 		return notSupported
 	}
 	o.mount.giveLetter()

@@ -24,7 +24,7 @@ type virtualDisk struct {
 
 // diskContent is the data on a disk.
 type diskContent struct {
-	// origin is the image that the disk is a copy of. Copies have the same identifiers.
+	// origin is the image that the disk is a copy of.
 	origin string
 	// windows is the build of Windows on the disk, or 0. restartFor has the features that need a restart, without
 	// those whose sources are missing from the image. mountsNewDisks is whether Windows brings new disks online, asksForKey whether its set-up

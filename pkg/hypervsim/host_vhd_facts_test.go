@@ -43,6 +43,7 @@ func TestFactsOfDisks(t *testing.T) {
 		"vhd-drive-path-kept":      drivesKeepTheirPaths,
 		"vhd-folder-links":         removalFollowsLinks,
 		"vhd-long-paths":           longPathsAreRefused,
+		"vhd-read-only-copy":       onlyWritableCopiesGetNewIdentifiers,
 		"vhd-replace-open-file":    openFilesCannotBeReplaced,
 		"vhd-set-backup":           backupsLackAFolder,
 		"vhd-foreign-mounts":       disksOfOtherHostsAreListed,
@@ -172,6 +173,31 @@ func copiesOfAnImageGetNoVolume(t *testing.T) {
 	p.done("Mount-VHD", params{"Path": []any{gold + `\two\two.vhdx`}})
 	if got := drives(); got != 1 {
 		t.Errorf("with only the second copy mounted, there are %d drives", got)
+	}
+}
+
+func onlyWritableCopiesGetNewIdentifiers(t *testing.T) {
+	for readOnly, want := range map[bool]int64{true: notSupported, false: 0} {
+		f := newFixture(t)
+		f.osDisk()
+		p := f.prompt("hv01", `C:\`)
+		p.done("Mount-VHD", params{"Path": []any{image, osDisk}})
+		disk := func(number string) Live { return p.one("Get-CimInstance", storage("MSFT_Disk", "Number = "+number)) }
+		invoke := func(on Live, method string, arguments map[string]any) any {
+			return p.one("Invoke-CimMethod", params{"InputObject": on.Handle, "MethodName": method, "Arguments": arguments}).Properties["returnvalue"]
+		}
+		if got := disk("2").Properties; got["isoffline"] != true || got["isreadonly"] != true {
+			t.Errorf("the copy is mounted as %v", got)
+		}
+		invoke(disk("2"), "SetAttributes", map[string]any{"IsReadOnly": readOnly})
+		invoke(disk("2"), "Online", map[string]any{})
+		if same := disk("1").Properties["guid"] == disk("2").Properties["guid"]; same != readOnly {
+			t.Errorf("read-only: %t, but it has the identifiers of its image: %t", readOnly, same)
+		}
+		data := p.objects("Get-CimInstance", storage("MSFT_Partition", "DiskNumber = 2"))[2]
+		if got := invoke(data, "AddAccessPath", map[string]any{"AssignDriveLetter": true}); got != want {
+			t.Errorf("read-only: %t, and a drive letter is assigned with error %v, want %d", readOnly, got, want)
+		}
 	}
 }
 

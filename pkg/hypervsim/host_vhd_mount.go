@@ -17,6 +17,10 @@ type mount struct {
 	number int64
 	// letter is the drive of its one volume, such as "E:", or empty.
 	letter string
+	// A disk is offline and read-only if a disk with the same identifiers was online when it was mounted.
+	offline, readOnly bool
+	// duplicate is whether it has come online with the identifiers of another disk. Windows then does not mount its volume.
+	duplicate bool
 }
 
 // mountHolder is the holder of the file of a mounted disk.
@@ -36,6 +40,9 @@ func setAnswerFile(c *call) error {
 	}
 	if f.disk.windows == 0 {
 		return refused("InvalidData", path, "%s does not contain Windows: create the image from a disk whose Windows was generalized with Sysprep.", path)
+	}
+	if c.host.hasOnline(f.disk) {
+		f.disk.partitions.GUID = c.w.newDiskGUID()
 	}
 	content, _ := c.args["content"].(hostagent.Secret)
 	f.disk.files[windows.AnswerFile] = content.Reveal()
@@ -65,11 +72,12 @@ func mountVHD(c *call) error {
 			c.report(err)
 			continue
 		}
-		m := &mount{host: c.host, file: f, number: c.host.freeNumber()}
+		collides := c.host.hasOnline(f.disk)
+		m := &mount{host: c.host, file: f, number: c.host.freeNumber(), offline: collides, readOnly: collides}
 		f.holder = mountHolder
 		c.host.mounts = append(c.host.mounts, m)
 		c.did("mounted " + f.path)
-		if !c.flag("NoDriveLetter") && f.disk.windows != 0 && !m.isDuplicate() {
+		if !c.flag("NoDriveLetter") && f.disk.windows != 0 && !m.offline {
 			m.giveLetter()
 		}
 		if c.flag("Passthru") {
@@ -130,10 +138,24 @@ func (h *host) freeNumber() int64 {
 	return number
 }
 
-// isDuplicate reports whether another disk with the same identifiers is online on the host. Windows then does not mount the volume.
-func (m *mount) isDuplicate() bool {
-	return slices.ContainsFunc(m.host.mounts, func(other *mount) bool { return other.letter != "" && other.file.disk.origin == m.file.disk.origin })
+// hasOnline reports whether a disk with the same identifiers is online on the host. All copies of an image start with the same ones.
+func (h *host) hasOnline(d *virtualDisk) bool {
+	guid := d.partitions.GUID
+	return guid != "" && slices.ContainsFunc(h.mounts, func(m *mount) bool { return !m.offline && m.file.disk.partitions.GUID == guid })
 }
+
+// bringOnline brings a disk online. If another disk has its identifiers, Windows gives it new ones, but only if it can write to it.
+func (m *mount) bringOnline() {
+	if m.offline && m.host.hasOnline(m.file.disk) {
+		m.duplicate = m.readOnly
+		if !m.readOnly {
+			m.file.disk.partitions.GUID = m.host.world.newDiskGUID()
+		}
+	}
+	m.offline = false
+}
+
+func (w *World) newDiskGUID() string { return "{" + strings.ToUpper(w.newID()) + "}" }
 
 // giveLetter assigns a drive letter, so that the host sees the files on the disk.
 func (m *mount) giveLetter() {

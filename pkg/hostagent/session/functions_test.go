@@ -274,6 +274,10 @@ image`,
 		script: osDisk + `$Disks['P:\a\os.vhdx'].Files['Windows\Panther\Unattend\Unattend.xml'] = 'old'; Put; Inside; Left`,
 		want:   "windows\\panther\\unattend\\unattend.xml = <unattend/>\nmounts 0, drives 0, marks 0",
 	},
+	"a disk that the host sets offline and read-only": {
+		script: osDisk + `$Disks['P:\a\os.vhdx'].IsOffline = $true; $Disks['P:\a\os.vhdx'].IsReadOnly = $true; Put; Inside`,
+		want:   "windows\\panther\\unattend\\unattend.xml = <unattend/>",
+	},
 	"a disk that the host sets offline, and a disk with an MBR": {
 		script: osDisk + `$Disks['P:\a\os.vhdx'].IsOffline = $true; Put; Inside; $disk = $Disks['P:\a\os.vhdx']; $disk.GptType = $null; $disk.MbrType = 7; $disk.Files.Remove('Windows\Panther\Unattend\Unattend.xml'); Put; Inside`,
 		want:   "windows\\panther\\unattend\\unattend.xml = <unattend/>\nwindows\\panther\\unattend\\unattend.xml = <unattend/>",
@@ -349,16 +353,6 @@ image`,
 
 func TestFunctions(t *testing.T) {
 	runScenarios(t, standIn+preamble+session.Functions, "Reset-World", scenarios)
-}
-
-func TestFactsOfFunctions(t *testing.T) {
-	runScenarios(t, standIn+preamble+session.Functions, "Reset-World", map[string]scenario{
-		// The host sets a copy of a disk that is online offline and read-only.
-		"vhd-read-only-copy": {
-			script: osDisk + `$Disks['P:\a\os.vhdx'].IsOffline = $true; $Disks['P:\a\os.vhdx'].IsReadOnly = $true; Put; Inside`,
-			want:   "windows\\panther\\unattend\\unattend.xml = <unattend/>",
-		},
-	})
 }
 
 // runScenarios runs scenarios one after the other in one PowerShell, with a reset before each.

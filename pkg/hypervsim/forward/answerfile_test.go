@@ -324,7 +324,7 @@ func TestOneDiskIsMountedAtATime(t *testing.T) {
 	}
 }
 
-// A disk that an administrator mounted stays mounted when the executor starts.
+// A disk that an administrator mounted stays mounted when the executor starts. Another copy of the same image still gets its answer file.
 func TestDisksOfOthersStayMounted(t *testing.T) {
 	f := newFixture(t, ownNames)
 	host, disks := f.hosts()[1], f.osDisks(2)
@@ -333,8 +333,12 @@ func TestDisksOfOthersStayMounted(t *testing.T) {
 	f.mount(host, data)
 	agent := f.swept(host)
 	defer func() { f.ok(agent.Close()) }()
-	f.ok(run1(t, agent, putAnswer(disks[0], "x")))
 	f.mount(host, disks[1])
+	t.Run("Fact/vhd-read-only-copy", func(t *testing.T) {
+		if err := run1(t, agent, putAnswer(disks[0], "x")); err != nil {
+			t.Error(err)
+		}
+	})
 	if err := run1(t, agent, putAnswer(disks[1], "x")); hostagent.ClassOf(err) != hostagent.Busy {
 		t.Errorf("a disk that someone has mounted: %v", err)
 	}

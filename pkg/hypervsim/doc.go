@@ -10,7 +10,7 @@
 // are events of the world. On a manual clock, the same history gives the same world, including its ids.
 //
 // Every call is first checked against pkg/hyperv/surface, so a cmdlet or parameter that the build of a host lacks is refused as
-// PowerShell refuses it. The named functions do what pkg/hostagent/session/functions.ps1 does.
+// PowerShell refuses it. The named functions do what those in pkg/hostagent/session/executor do.
 //
 // A VM that starts from a disk with Windows has a guest. pkg/hypervsim/windows models the guest and the one domain that it can join;
 // pkg/hypervsim/failover models its cluster service. At the first start of a VM, Windows Setup applies the answer file on the disk,

@@ -41,21 +41,41 @@ const (
 	pipeText      = `'. ([ScriptBlock]::Create([IO.StreamReader]::new($z,[Text.Encoding]::ASCII).ReadToEnd())) $r $p'`
 )
 
-// coreLines is the maximum size of the executor's core, because an administrator who approves it must read all of it.
-const coreLines = 500
+const (
+	// firstWords limits the part that decides what a request can run: ten minutes at 150 words a minute.
+	firstWords = 1500
+	// coreLines limits the code of that part and of the transport, which runs for every request.
+	coreLines = 530
+)
 
-func shipped(t *testing.T) []script {
-	t.Helper()
-	core, found := strings.CutPrefix(session.Executor, session.Functions+"\n")
-	if !found {
-		t.Fatal("the executor does not start with the named functions")
+// An administrator who approves the executor finds what a request can run at its start, and nowhere else.
+func TestTheFirstPartIsShortAndRunsAllCalls(t *testing.T) {
+	first, rest, _ := strings.Cut(session.Executor, session.Functions)
+	if n := len(strings.Fields(first)); n > firstWords {
+		t.Errorf("executor.ps1 has %d words, more than %d", n, firstWords)
 	}
+	// The name of a task's own function is one of three: see TestOnlyTheExecutorRunsAsCode.
+	for text, want := range map[string][]string{first: {"$command"}, session.Functions + rest: {"$Reader"}} {
+		var got []string
+		for _, u := range powershell.Inspect(t, text).Uses {
+			if variable, runs := strings.CutPrefix(u.Text, "VariableExpressionAst "); runs && u.Kind == "Ampersand" {
+				got = append(got, variable)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%q run as commands, want only %q", got, want)
+		}
+	}
+}
+
+func shipped() []script {
+	core := strings.Replace(session.Executor, session.Functions, "", 1)
 	_, quoted, _ := strings.Cut(session.StreamedArguments, `-Command "`)
 	// Put each statement on its own line, so that violations have line numbers.
 	command := strings.ReplaceAll(strings.TrimSuffix(quoted, `"`), ";", "\n")
 	return []script{
-		{name: "functions.ps1 and guest.ps1", text: session.Functions, exempt: []string{ownTask, copyTask, setUpProgram, accessProgram}},
-		{name: "executor.ps1", text: core, exempt: []string{guestBlock, poolFunction, jsonLibrary}, longest: coreLines},
+		{name: "the named functions", text: session.Functions, exempt: []string{ownTask, copyTask, setUpProgram, accessProgram}},
+		{name: "executor.ps1 and the transport", text: core, exempt: []string{guestBlock, poolFunction, jsonLibrary}, longest: coreLines},
 		{name: "the bootstrap", text: command, exempt: []string{bootstrap}},
 	}
 }
@@ -65,7 +85,7 @@ func TestShippedScriptsFollowTheRules(t *testing.T) {
 	named := map[string]bool{}
 	// The files form one text, and their functions call each other.
 	functions := powershell.Inspect(t, session.Executor).Functions
-	for _, s := range shipped(t) {
+	for _, s := range shipped() {
 		seen := powershell.Inspect(t, s.text)
 		seen.Functions = functions
 		for _, u := range seen.Uses {

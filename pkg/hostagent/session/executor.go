@@ -2,36 +2,38 @@ package session
 
 import (
 	"crypto/sha256"
-	_ "embed" // executor.ps1 is embedded as text
+	"embed"
 	"encoding/hex"
+	"io/fs"
+	"strings"
 )
 
-// PowerShell is the program that runs the executor: Windows PowerShell 5.1, at its path on every Windows.
-const PowerShell = `C:\Windows\System32\WindowsPowerShell\v1.0\powershell.exe`
-
-const switches = `-NoLogo -NoProfile -NonInteractive -ExecutionPolicy Bypass -InputFormat None `
-
-// StreamedArguments make PowerShell read the executor from the first line of its standard input, as base64 of gzip, and run
-// it with the reader for the lines that follow. This is the only text of the operator that becomes a script on a host. The loop
-// opens the standard input like OpenInput in executor.ps1, which explains why.
-const StreamedArguments = switches + `-Command "foreach($a in $true,$false){$s=[Console]::OpenStandardInput();` +
-	`try{$s=[IO.FileStream]::new($s.GetType().GetField('_handle','NonPublic,Instance').GetValue($s),[IO.FileAccess]::Read,1,$a);break}catch{}};` +
-	`$r=[IO.StreamReader]::new($s,[Text.Encoding]::ASCII,$false,65536);` +
-	`$z=[IO.Compression.GZipStream]::new([IO.MemoryStream]::new([Convert]::FromBase64String($r.ReadLine())),[IO.Compression.CompressionMode]::Decompress);` +
-	`. ([ScriptBlock]::Create([IO.StreamReader]::new($z,[Text.Encoding]::ASCII).ReadToEnd())) $r"`
-
-// InstalledArguments make PowerShell run the executor from the file that an administrator has installed on the host.
-const InstalledArguments = switches + `-File C:\ProgramData\GuestClustering\executor.ps1`
-
-//go:embed executor.ps1
-var executorCore string
+//go:embed executor
+var scripts embed.FS
 
 var (
-	// Executor is the text that runs on a host: the named functions and the code that calls them. It needs Windows PowerShell 5.1.
-	Executor = Functions + "\n" + executorCore
+	// Functions is the PowerShell text of the named functions, first those for hosts, then those for guests, and of what they share. Calls use
+	// them like cmdlets for tasks that no single cmdlet does. Calls are checked against their param blocks, which have one parameter per line.
+	Functions = joined("host/*.ps1", "guest/*.ps1", "shared/*.ps1")
+	// Executor is the text that runs on a host. It begins with what an administrator reads first: what a request can run. It needs Windows
+	// PowerShell 5.1.
+	Executor = joined("executor.ps1") + "\n" + Functions + "\n" + joined("transport/*.ps1", "start.ps1")
 	// ExecutorHash is the SHA-256 of Executor in hexadecimal digits. The hello of a host must have the same.
 	ExecutorHash = hashOf(Executor)
 )
+
+// joined returns the scripts that match the patterns, as one text.
+func joined(patterns ...string) string {
+	var texts []string
+	for _, pattern := range patterns {
+		names, _ := fs.Glob(scripts, "executor/"+pattern) // only a malformed pattern fails
+		for _, name := range names {
+			text, _ := scripts.ReadFile(name) // embedded files are always readable
+			texts = append(texts, string(text))
+		}
+	}
+	return strings.Join(texts, "\n")
+}
 
 func hashOf(text string) string {
 	sum := sha256.Sum256([]byte(text))

@@ -84,41 +84,38 @@ func TestExecutorRunsTheCmdletsOfTheFacts(t *testing.T) {
 	}
 }
 
-var guestFunctions = regexp.MustCompile(`(?s)\$GuestFunctions = (.*?)\n\n`)
-
-func TestExecutorKnowsTheFunctionsOfGuests(t *testing.T) {
-	table := guestFunctions.FindStringSubmatch(session.Executor)
-	if table == nil {
-		t.Fatal("the executor has no list of functions for guests")
-	}
-	var got, want []string
-	for _, entry := range surfaceEntry.FindAllStringSubmatch(table[1], -1) {
-		got = append(got, entry[1])
-	}
-	for name := range inguest.Kinds {
-		if _, isCmdlet := facts(t).Cmdlets[name]; !isCmdlet {
-			want = append(want, name)
+// The lists of allowed functions contain exactly the named functions that the operator calls.
+func TestExecutorRunsTheFunctionsOfTheCalls(t *testing.T) {
+	cmdlets, onHosts := facts(t).Cmdlets, maps.Clone(cmdlet.Kinds)
+	onHosts["Invoke-GuestBatch"] = cmdlet.Change // package direct calls it
+	for list, kinds := range map[string]map[string]cmdlet.Kind{"HostFunctions": onHosts, "GuestFunctions": inguest.Kinds} {
+		names := regexp.MustCompile(`(?s)\$` + list + ` = @\(\n(.*?)\n\)`).FindStringSubmatch(session.Executor)
+		if names == nil {
+			t.Fatalf("the executor has no list %s", list)
 		}
-	}
-	slices.Sort(want)
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("(-calls +executor)\n%s", diff)
+		var got, want []string
+		for _, entry := range surfaceEntry.FindAllStringSubmatch(names[1], -1) {
+			got = append(got, entry[1])
+		}
+		for name := range kinds {
+			if _, isCmdlet := cmdlets[name]; !isCmdlet {
+				want = append(want, name)
+			}
+		}
+		if diff := cmp.Diff(slices.Sorted(slices.Values(want)), slices.Sorted(slices.Values(got))); diff != "" {
+			t.Errorf("%s (-calls +executor):\n%s", list, diff)
+		}
 	}
 }
 
 // The executor itself uses the language instead of cmdlets, which would need modules, logging and simulated versions.
 func TestExecutorKeepsToWindowsPowerShell51(t *testing.T) {
-	core, found := strings.CutPrefix(session.Executor, session.Functions)
-	if !found {
-		t.Fatal("the executor does not begin with the named functions")
-	}
-	seen := powershell.Inspect(t, core)
+	seen := powershell.Inspect(t, strings.Replace(session.Executor, session.Functions, "", 1))
 	for _, problem := range seen.Problems {
 		t.Error(problem)
 	}
 	// Allowed cmdlets run through a variable, so the command has no name here.
-	own := append(seen.Functions, "Get-Command", "Set-StrictMode", "New-PSSession", "Invoke-Command", "Remove-PSSession", "RunInTask", "SweepTasks", "SetApart", "InPlain", "JoinPipe", "CopyWork", "JobErrors", "",
-		"ErrorAction")
+	own := append(seen.Functions, "Get-Command", "Set-StrictMode", "New-PSSession", "Invoke-Command", "Remove-PSSession", "RunInTask", "SweepTasks", "JoinPipe", "CopyWork", "JobErrors", "", "ErrorAction")
 	for _, command := range seen.Commands {
 		if name, _, _ := strings.Cut(command, " "); !slices.Contains(own, name) {
 			t.Errorf("the executor runs %s", name)
@@ -126,7 +123,7 @@ func TestExecutorKeepsToWindowsPowerShell51(t *testing.T) {
 	}
 	for _, name := range seen.Functions {
 		if strings.Contains(name, "-") && name != "Invoke-GuestBatch" {
-			t.Errorf("%s looks like a named function, which belong into functions.ps1", name)
+			t.Errorf("%s looks like a named function, so it belongs in executor/host or executor/guest", name)
 		}
 	}
 }

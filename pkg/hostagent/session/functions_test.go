@@ -381,7 +381,7 @@ func runScenarios(t *testing.T, text, reset string, scenarios map[string]scenari
 	}
 }
 
-// The cmdlets that functions.ps1 may use, with the parameters that each needs.
+// The cmdlets that the named functions may use, with the parameters that each needs.
 var allowedCommands = map[string]string{
 	"Where-Object": "", "Get-Command": "", "Get-ClusterGroup": "", "Get-ClusterNode": "",
 	"Test-Path": "LiteralPath", "Get-ChildItem": "LiteralPath", "Get-Content": "LiteralPath", "Set-Content": "LiteralPath",

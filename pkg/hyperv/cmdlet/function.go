@@ -2,7 +2,7 @@ package cmdlet
 
 import "guestclustering.io/operator/pkg/hostagent"
 
-// The calls below are named functions of the executor (functions.ps1). Each one does in one step on the host what no
+// The calls below are named functions of the executor (session/executor/host). Each one does in one step on the host what no
 // single cmdlet does.
 
 // StampedFolders lists the folders with a stamp directly below the pools, each with the text of its stamp, its files (name and length in

@@ -33,7 +33,7 @@ func KindsOf(batches []hostagent.Batch) map[string]Kind {
 	return kinds
 }
 
-// Inside lists the cmdlets that only the named functions in functions.ps1 run. No batch calls them.
+// Inside lists the cmdlets that only the named functions on hosts run. No batch calls them.
 var Inside = []string{
 	"Copy-Item", "Dismount-VHD", "Get-ChildItem", "Get-Content", "Get-PSDrive", "Get-ScheduledTask", "Invoke-CimMethod",
 	"Mount-VHD", "Move-Item", "New-Item", "New-ScheduledTaskAction", "New-ScheduledTaskPrincipal",

@@ -124,7 +124,7 @@ const theMachine = "11111111-2222-4333-8444-555555555555"
 func addName(name string) hostagent.Call    { return cmdlet.AddClassName("1", theMachine, name) }
 func removeName(name string) hostagent.Call { return cmdlet.RemoveClassName("1", theMachine, name) }
 
-// The named functions in functions.ps1, which a real PowerShell runs against the world, have the same answers and effects as the
+// The named functions of the executor, which a real PowerShell runs against the world, have the same answers and effects as the
 // world's own.
 func TestFunctionsMatchTheWorldsOwn(t *testing.T) {
 	for name, s := range scenarios {
@@ -132,18 +132,18 @@ func TestFunctionsMatchTheWorldsOwn(t *testing.T) {
 			copies := func(m *hypervsim.Model) { m.Durations.CopyPerGiB = s.copyPerGiB }
 			got, want := newFixture(t, copies), newFixture(t, copies)
 			if diff := cmp.Diff(want.play(s.steps, want.inWorld), got.play(s.steps, got.inPowerShell)); diff != "" {
-				t.Errorf("answers (-world's own +functions.ps1):\n%s", diff)
+				t.Errorf("answers (-world's own +PowerShell):\n%s", diff)
 			}
 			wantFolders, wantGroups := want.outcome()
 			folders, groups := got.outcome()
 			if diff := cmp.Diff(wantFolders, folders); diff != "" {
-				t.Errorf("folders (-world's own +functions.ps1):\n%s", diff)
+				t.Errorf("folders (-world's own +PowerShell):\n%s", diff)
 			}
 			if diff := cmp.Diff(wantGroups, groups); diff != "" {
-				t.Errorf("groups (-world's own +functions.ps1):\n%s", diff)
+				t.Errorf("groups (-world's own +PowerShell):\n%s", diff)
 			}
 			if diff := cmp.Diff(want.discs(), got.discs()); diff != "" {
-				t.Errorf("DVD drives (-world's own +functions.ps1):\n%s", diff)
+				t.Errorf("DVD drives (-world's own +PowerShell):\n%s", diff)
 			}
 		})
 	}
@@ -248,7 +248,7 @@ func (f fixture) hasPart() bool {
 	return slices.ContainsFunc(folders, func(folder hyperv.Folder) bool { return folder.HasFile("os.vhdx.partial") })
 }
 
-// inPowerShell runs named functions of functions.ps1 in a real PowerShell on a host. For each call, it returns the category of the
+// inPowerShell runs named functions of the executor in a real PowerShell on a host. For each call, it returns the category of the
 // error, or "done".
 func (f fixture) inPowerShell(host string, calls ...hostagent.Call) []string {
 	f.Helper()

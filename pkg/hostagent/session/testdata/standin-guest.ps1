@@ -1,4 +1,4 @@
-# Simulates the other cmdlets that guest.ps1 calls, in addition to those in standin.ps1. The test creates functions with Microsoft's
+# Simulates the other cmdlets that those for VMs call, in addition to those in standin.ps1. The test creates functions with Microsoft's
 # parameters, which call Invoke-StandIn. $Noted lists the calls that change something, with their parameters.
 function global:Reset-Guest {
     $global:Noted = [Collections.Generic.List[string]]::new()

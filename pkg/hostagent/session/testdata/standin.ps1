@@ -1,4 +1,4 @@
-# Simulates the cmdlets that functions.ps1 calls. $World has the texts of files by path; a folder is $null. Names are not case-sensitive,
+# Simulates the cmdlets that the named functions call. $World has the texts of files by path; a folder is $null. Names are not case-sensitive,
 # as in Windows.
 function global:Reset-World {
     $global:World = [Collections.Generic.SortedDictionary[string, object]]::new([StringComparer]::OrdinalIgnoreCase)

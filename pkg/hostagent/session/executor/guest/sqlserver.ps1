@@ -1,0 +1,220 @@
+# ---- In VMs: SQL Server -----------------------------------------------------------------------------------------------------
+
+# Starts SQL Server's set-up program in a task of the credential's user that outlives the session, and does not wait for it. Action is
+# InstallFailoverCluster, AddNode or RemoveNode. Setting are the other lines of its configuration file; in them, the GUID of a disk in
+# braces stands for the drive letter of that disk. TempFolder is created if it is missing, and SQL Server's account gets access to it,
+# because set-up does not know the folder when it adds a node. The file can contain the password, so it is in the user's own folder for
+# temporary files, until set-up ends: call this function as that user. It does nothing while a set-up of any instance is running, or if the
+# instance is already installed or removed.
+function Start-SqlServerSetup {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string] $Id,
+        [Parameter(Mandatory)] [string] $Instance,
+        [Parameter(Mandatory)] [string] $Action,
+        [Parameter(Mandatory)] [string[]] $Setting,
+        [string] $TempFolder,
+        [securestring] $Password,
+        [Parameter(Mandatory)] [Management.Automation.PSCredential] $Credential
+    )
+    $ErrorActionPreference = 'Stop'
+    $folder = SqlServerFolder $PSCmdlet $Instance
+    if ($Id -notmatch '\A[0-9A-Za-z-]{1,64}\z') { Refuse $PSCmdlet 'InvalidArgument' $Id 'The id of a set-up can have only letters, digits and hyphens.' }
+    if ((SqlServerRuns '*') -or [bool] (SqlServerKey $Instance) -ne ($Action -eq 'RemoveNode')) { return }
+    if (-not (SqlServerDisc).Setup) { Refuse $PSCmdlet 'ObjectNotFound' $Instance 'No DVD drive has the installation medium of SQL Server.' }
+    $lines, $own = @('[OPTIONS]', "ACTION=`"$Action`"", "INSTANCENAME=`"$Instance`""), @{}
+    foreach ($line in $Setting) {
+        if ($line -notmatch '\A[A-Z]+=[^\x00-\x1f]+\z') { Refuse $PSCmdlet 'InvalidArgument' $line 'A setting has the form NAME=value.' }
+        foreach ($disk in [regex]::Matches($line, '\{[0-9A-Fa-f-]{36}\}')) { $line = $line.Replace($disk.Value, (VolumeOf $PSCmdlet $disk.Value)) }
+        if ($line -match '\ASQLSYSADMINACCOUNTS="(.+)"\z') {
+            # Set-up takes no SIDs, and fails after minutes if there is no such account.
+            $line = 'SQLSYSADMINACCOUNTS="' + ((AccountNames $PSCmdlet 'sqlServer.administrators' ($Matches[1] -split '" "')) -join '" "') + '"'
+        }
+        $lines += $line
+        if ($line -match '\A(SQLSVCACCOUNT|SQLTEMPDBDIR)="(.+)"\z') { $own[$Matches[1]] = $Matches[2] }
+    }
+    if ($own['SQLSVCACCOUNT']) { $null = AccountNames $PSCmdlet 'sqlServer.serviceAccount' $own['SQLSVCACCOUNT'] }
+    if ($Password) {
+        $text = [Net.NetworkCredential]::new('', $Password).Password
+        if ($text.Contains('"')) { Refuse $PSCmdlet 'InvalidArgument' $Instance 'The password of the service account cannot contain a double quote.' }
+        $lines += "SQLSVCPASSWORD=`"$text`"", "AGTSVCPASSWORD=`"$text`""
+    }
+    if ($TempFolder) {
+        if (-not (Test-Path -LiteralPath $TempFolder)) { $null = New-Item -Path $TempFolder -ItemType Directory -Force }
+        AllowFolder $PSCmdlet $TempFolder $own['SQLSVCACCOUNT']
+    }
+    if ($own['SQLTEMPDBDIR']) { RemoveTempdb $own['SQLTEMPDBDIR'] }
+    $null = New-Item -Path $folder -ItemType Directory -Force
+    $last = Get-SqlServerSetup -Instance $Instance
+    # Without this, no one could see after an interrupted installation that the instance is incomplete.
+    if ($last.FailedRun) { WriteText "$folder\failure.txt" ($last.FailedRun, $last.Action, $last.Error -join "`n") }
+    # A removal that failed earlier has succeeded since. A failure of this installation must not inherit its action.
+    if ($last.Action -eq 'RemoveNode' -and $Action -ne 'RemoveNode') { Remove-Item -LiteralPath "$folder\failure.txt" -Force }
+    Remove-Item -LiteralPath "$folder\result.txt" -Force -ErrorAction Ignore
+    $options = "$env:TEMP\sqlserver.$Instance.ini"
+    Set-Content -LiteralPath $options -Value ($lines -join "`r`n") -Encoding Unicode -NoNewline
+    WriteText "$folder\run.txt" ($Id, $Action, $options -join "`n")
+    $task = @{ TaskPath = '\GuestClustering\'; TaskName = "SqlServer.$Instance" }
+    RegisterTask $task (OwnArguments 'SetUpSqlServer' @('ReadText', 'WriteText', 'SqlServerDisc', 'SetupError')) $folder $Credential
+    Start-ScheduledTask @task -ErrorAction Stop
+}
+
+# Removes the files of tempdb from a folder. The removal of an instance leaves them, and set-up refuses a folder that has them. SQL Server
+# creates tempdb again at each start, so they contain nothing to keep.
+function RemoveTempdb([string] $folder) {
+    if (-not (Test-Path -LiteralPath $folder)) { return }
+    foreach ($file in @(Get-ChildItem -LiteralPath $folder -File)) {
+        if ($file.Name -match '\A(tempdb\.mdf|templog\.ldf|tempdb_mssql_[0-9]+\.ndf)\z') { Remove-Item -LiteralPath $file.FullName -Force }
+    }
+}
+
+# Returns what this computer has of an instance of SQL Server: whether Windows lists it, its last set-up, and the disc in the DVD drive.
+# FailedRun, Action and Error are those of the last set-up that failed, until an installation succeeds; Aged is whether it failed at least
+# 15 minutes ago, or because Windows stopped. FailedRun is then "interrupted". While set-up runs, Aged is whether it began over 3 hours ago.
+function Get-SqlServerSetup {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string] $Instance
+    )
+    $ErrorActionPreference = 'Stop'
+    $folder = SqlServerFolder $PSCmdlet $Instance
+    $key, $disc = (SqlServerKey $Instance), (SqlServerDisc)
+    $found = [pscustomobject]@{
+        Installed = [bool] $key; Edition = ''; Checked = ''; Run = ''; Running = SqlServerRuns $Instance; Started = $null; ExitCode = 0; Ended = $null
+        FailedRun = ''; Action = ''; Error = ''; Aged = $false; DiscLoaded = $disc.Loaded; DiscVersion = $disc.Version; DiscKey = $disc.Key
+    }
+    $properties = if ($key) { Get-ItemProperty -LiteralPath "$key\Setup" -ErrorAction Ignore }
+    if ($properties) { $found.Edition = "$($properties.Edition)" }
+    if (Test-Path -LiteralPath "$folder\account.txt") { $found.Checked = "$(ReadText "$folder\account.txt")" }
+    if (Test-Path -LiteralPath "$folder\failure.txt") {
+        $found.FailedRun, $found.Action, $found.Error = "$(ReadText "$folder\failure.txt")".Split([char[]] "`n", 3)
+        $found.Aged = (Get-Item -LiteralPath "$folder\failure.txt").LastWriteTimeUtc -lt [DateTime]::UtcNow.AddMinutes(-15)
+    }
+    if (-not (Test-Path -LiteralPath "$folder\run.txt")) { return $found }
+    $found.Started = (Get-Item -LiteralPath "$folder\run.txt").LastWriteTimeUtc
+    $found.Run, $action, $null = "$(ReadText "$folder\run.txt")".Split([char[]] "`n", 3)
+    if (Test-Path -LiteralPath "$folder\result.txt") {
+        $found.ExitCode = [int] "$(ReadText "$folder\result.txt")"
+        $found.Ended = (Get-Item -LiteralPath "$folder\result.txt").LastWriteTimeUtc
+    } elseif (-not $found.Running -and $found.Started -gt [DateTime]::UtcNow.AddMinutes(-1)) {
+        $found.Running = $true # Windows may not report a new task as running yet
+    } elseif (-not $found.Running) {
+        if (-not $found.Action) { $found.Action = $action }
+        $found.FailedRun, $found.Error, $found.Aged = 'interrupted', 'Windows stopped while set-up was running.', $true
+    }
+    if ($found.Running) { $found.Aged = $found.Started -lt [DateTime]::UtcNow.AddHours(-3) }
+    return $found
+}
+
+# Checks that this computer is allowed to use a group-managed service account for an instance of SQL Server, and records that. The domain
+# must accept the user of the session.
+function Register-SqlServerAccount {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string] $Instance,
+        [Parameter(Mandatory)] [string] $Account
+    )
+    $ErrorActionPreference = 'Stop'
+    $folder = SqlServerFolder $PSCmdlet $Instance
+    $name = $Account.Substring($Account.IndexOf('\') + 1)
+    if (-not (Test-ADServiceAccount -Identity $name -WarningAction Ignore)) {
+        # The test can fail until this computer has the account in its cache.
+        try { Install-ADServiceAccount -Identity $name -Confirm:$false -ErrorAction Stop } catch { $null = $_ }
+    }
+    if (-not (Test-ADServiceAccount -Identity $name -WarningAction Ignore)) {
+        Refuse $PSCmdlet 'PermissionDenied' $Account "$env:COMPUTERNAME is not allowed to use the account $Account."
+    }
+    $null = New-Item -Path $folder -ItemType Directory -Force
+    WriteText "$folder\account.txt" $Account
+}
+
+function SqlServerFolder($caller, [string] $instance) {
+    if ($instance -notmatch '\A[A-Za-z][A-Za-z0-9_]{0,15}\z') { Refuse $caller 'InvalidArgument' $instance 'SQL Server accepts no instance with this name.' }
+    return "$env:ProgramData\GuestClustering\sqlserver.$instance"
+}
+
+function SqlServerRuns([string] $instance) {
+    $tasks = @(Get-ScheduledTask -TaskPath '\GuestClustering\' -TaskName "SqlServer.$instance" -ErrorAction Ignore)
+    return @($tasks | Where-Object { "$($_.State)" -in 'Running', 'Queued' }).Count -gt 0
+}
+
+# Returns the registry key of an instance, or nothing if Windows does not list the instance.
+function SqlServerKey([string] $instance) {
+    $root = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'
+    $names = Get-ItemProperty -LiteralPath "$root\Instance Names\SQL" -ErrorAction Ignore
+    if ($names -and $names.psobject.Properties[$instance]) { return "$root\$($names.$instance)" }
+}
+
+# Returns whether a DVD drive has a disc, and if SQL Server is on it, its set-up program and version. Key is the product key on the disc
+# only if it is one of the public keys of the free editions, such as 22222-00000-00000-00000-00000.
+function SqlServerDisc() {
+    $disc = [pscustomobject]@{ Loaded = $false; Setup = ''; Version = ''; Key = '' }
+    foreach ($drive in @(Get-CimInstance -ClassName Win32_CDROMDrive | Where-Object { $_.MediaLoaded })) {
+        $disc.Loaded = $true
+        $root = $drive.Drive
+        $program = "$root\setup.exe"
+        if (-not (Test-Path -LiteralPath $program) -or -not (Test-Path -LiteralPath "$root\MediaInfo.xml")) { continue }
+        if ("$(ReadText "$root\MediaInfo.xml")" -notmatch '"BaselineVersion"\s+Value="([0-9.]+)"') { continue }
+        $disc.Setup, $disc.Version = $program, $Matches[1]
+        if (-not (Test-Path -LiteralPath "$root\x64\DefaultSetup.ini")) { continue }
+        if ("$(ReadText "$root\x64\DefaultSetup.ini")" -match '(?m)^PID="(([0-9])\2{4}(-00000){4})"') { $disc.Key = $Matches[1] }
+    }
+    return $disc
+}
+
+# Returns why set-up failed, from the newest summary. Its names are in the language of Windows. If set-up refused to begin, the first text
+# after the exit code says why. If a feature failed, times are there instead, and the reason is at the end, before the first help link.
+function SetupError([string] $code) {
+    $summary = $null
+    foreach ($version in @(Get-ChildItem -LiteralPath "$env:ProgramFiles\Microsoft SQL Server" -Directory -ErrorAction Ignore)) {
+        $file = Get-Item -LiteralPath "$($version.FullName)\Setup Bootstrap\Log\Summary.txt" -ErrorAction Ignore
+        if ($file -and (-not $summary -or $file.LastWriteTimeUtc -gt $summary.LastWriteTimeUtc)) { $summary = $file }
+    }
+    if (-not $summary) { return '' }
+    $isAfter, $hasTimes, $last = $false, $false, ''
+    foreach ($line in "$(ReadText $summary.FullName)".Split([char] "`n")) {
+        $value = $line.Substring($line.IndexOf(':') + 1).Trim()
+        if ($isAfter -and $value -match '\A[0-9]+[-./][0-9]+[-./]') { $hasTimes = $true }
+        if ($hasTimes -and $value -match '\Ahttps?://') { return $last }
+        if ($isAfter -and -not $hasTimes -and $value -notmatch '\A-?[0-9]*\z') { return $value }
+        if ($value -eq $code) { $isAfter = $true }
+        if ($value) { $last = $value }
+    }
+    return ''
+}
+
+# Runs in the task, in the folder of the instance. At the end, the folder has the exit code of set-up, and the reason if it failed. The
+# configuration file and the task are removed.
+function SetUpSqlServer() {
+    $ErrorActionPreference = 'Stop'
+    $here = (Get-Item -LiteralPath .).FullName
+    $instance = $here.Substring($here.LastIndexOf('sqlserver.') + 'sqlserver.'.Length)
+    $id, $action, $options = "$(ReadText "$here\run.txt")".Split([char] "`n")
+    try {
+        $arguments = @('/QUIET', "/CONFIGURATIONFILE=`"$options`"")
+        # Otherwise, set-up refuses a cluster without a report of Test-Cluster that it accepts. The operator has checked that before.
+        if ($action -ne 'RemoveNode') { $arguments += '/IACCEPTSQLSERVERLICENSETERMS', '/SKIPRULES=Cluster_VerifyForErrors' }
+        $setup = Start-Process -FilePath (SqlServerDisc).Setup -ArgumentList $arguments -Wait -PassThru
+        $code = $setup.ExitCode
+        $reason = if ($code -notin 0, 3010) { SetupError "$code" }
+    } catch {
+        $code, $reason = 1, $_.Exception.Message
+    }
+    Remove-Item -LiteralPath $options -Force -ErrorAction Ignore
+    if ($code -notin 0, 3010) {
+        # If the removal of a failed installation fails, the installation stays the action that failed.
+        if (Test-Path -LiteralPath "$here\failure.txt") { $action = "$(ReadText "$here\failure.txt")".Split([char] "`n")[1] }
+        WriteText "$here\failure.txt" ($id, $action, "$reason (exit code $code)" -join "`n")
+    } elseif ($action -ne 'RemoveNode') {
+        Remove-Item -LiteralPath "$here\failure.txt" -Force -ErrorAction Ignore
+        # Set-up leaves the firewall closed. A named instance has any port, for which clients ask SQL Server Browser.
+        $service = if ($instance -eq 'MSSQLSERVER') { $instance } else { "MSSQL`$$instance" }
+        $rule = @{ Profile = 'Domain'; ErrorAction = 'Ignore' }
+        $null = New-NetFirewallRule @rule -Name "GuestClustering.$service" -DisplayName "SQL Server ($instance)" -Service $service -Protocol TCP
+        if ($service -ne $instance) {
+            $null = New-NetFirewallRule @rule -Name 'GuestClustering.SQLBrowser' -DisplayName 'SQL Server Browser' -Service SQLBrowser -Protocol UDP -LocalPort 1434
+        }
+    }
+    WriteText "$here\result.txt" "$code"
+    Unregister-ScheduledTask -TaskPath '\GuestClustering\' -TaskName "SqlServer.$instance" -Confirm:$false
+}

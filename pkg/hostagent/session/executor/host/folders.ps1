@@ -1,0 +1,82 @@
+# ---- On hosts: folders with a stamp -----------------------------------------------------------------------------------------
+
+# Lists the folders directly below the pools that have a stamp, a file that marks them as the operator's: Path, Stamp (text), Files
+# (Name and Length in bytes) and Work (the texts of *.work.json). For a missing pool, it adds an error of category ObjectNotFound.
+function Get-StampedFolder {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string[]] $Pool
+    )
+    foreach ($root in $Pool) {
+        if (-not (Test-Path -LiteralPath $root -PathType Container)) {
+            $missing = [Management.Automation.ItemNotFoundException]::new("The folder $root does not exist.")
+            $PSCmdlet.WriteError([Management.Automation.ErrorRecord]::new($missing, 'PoolNotFound', 'ObjectNotFound', $root))
+            continue
+        }
+        foreach ($folder in @(Get-ChildItem -LiteralPath $root -Directory -Force)) {
+            $files = @(Get-ChildItem -LiteralPath $folder.FullName -File -Force)
+            if (-not @($files | Where-Object { $_.Name -eq 'guestclustering.json' }).Count) { continue }
+            $work = @($files | Where-Object { $_.Name -like '*.work.json' })
+            [pscustomobject]@{
+                Path  = $folder.FullName
+                Stamp = ReadText (StampFile $folder.FullName)
+                Files = @(foreach ($file in $files) { @{ Name = $file.Name; Length = $file.Length } })
+                Work  = @(foreach ($file in $work) { ReadText $file.FullName })
+                Folders = @(foreach ($sub in @(Get-ChildItem -LiteralPath $folder.FullName -Directory -Force)) { $sub.Name })
+            }
+        }
+    }
+}
+
+# Creates a folder and writes the stamp before anything else. It does not change a folder with the same stamp. For a folder with
+# another stamp, or with content but no stamp, it fails with category ResourceExists.
+function New-StampedFolder {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string] $Path,
+        [Parameter(Mandatory)] [string] $Stamp
+    )
+    $ErrorActionPreference = 'Stop'
+    $file = StampFile $Path
+    if (Test-Path -LiteralPath $file) {
+        if ((ReadText $file) -cne $Stamp) { Refuse $PSCmdlet 'ResourceExists' $Path "$Path has another stamp." }
+        return
+    }
+    if (-not (Test-Path -LiteralPath $Path)) { $null = New-Item -Path $Path -ItemType Directory }
+    # A partial stamp, from a host that went down while writing it, does not count as content.
+    $content = @(Get-ChildItem -LiteralPath $Path -Force | Where-Object { $_.FullName -ne "$file.new" })
+    if ($content.Count) { Refuse $PSCmdlet 'ResourceExists' $Path "$Path has content but no stamp." }
+    WriteText $file $Stamp
+}
+
+# Removes a folder with everything in it, if it has exactly this stamp. Otherwise, it fails with category ResourceExists; if the
+# folder contains a link to another folder, with InvalidData. A missing folder is not an error.
+function Remove-StampedFolder {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string] $Path,
+        [Parameter(Mandatory)] [string] $Stamp
+    )
+    $ErrorActionPreference = 'Stop'
+    if (-not (Test-Path -LiteralPath $Path)) { return }
+    $file = StampFile $Path
+    if (-not (Test-Path -LiteralPath $file) -or (ReadText $file) -cne $Stamp) {
+        Refuse $PSCmdlet 'ResourceExists' $Path "$Path does not have the expected stamp."
+    }
+    $links = @(FindLinks $Path)
+    if ($links.Count) { Refuse $PSCmdlet 'InvalidData' $Path "$($links[0]) is a link to another folder: remove the link first." }
+    # Remove the stamp last, so that an interrupted removal can be repeated.
+    foreach ($item in @(Get-ChildItem -LiteralPath $Path -Force | Where-Object { $_.FullName -ne $file })) {
+        Remove-Item -LiteralPath $item.FullName -Recurse -Force
+    }
+    Remove-Item -LiteralPath $Path -Recurse -Force
+}
+
+function StampFile([string] $folder) { return "$folder\guestclustering.json" }
+
+# Returns the links to folders below a folder. Remove-Item of Windows PowerShell 5.1 may delete the content of their targets.
+function FindLinks([string] $folder) {
+    foreach ($sub in @(Get-ChildItem -LiteralPath $folder -Directory -Force)) {
+        if ("$($sub.Attributes)" -match 'ReparsePoint') { $sub.FullName } else { FindLinks $sub.FullName }
+    }
+}

@@ -1,0 +1,26 @@
+# ---- Hosts and VMs: files and refusals --------------------------------------------------------------------------------------
+
+function ReadText([string] $path) { return Get-Content -LiteralPath $path -Raw -Encoding UTF8 }
+
+# Replaces the file as a whole, so that no reader sees a partial text. This fails while a reader has the old file open, so it tries again.
+function WriteText([string] $path, [string] $text) {
+    Set-Content -LiteralPath "$path.new" -Value $text -Encoding UTF8 -NoNewline
+    for ($i = 1; $i -le 40; $i++) {
+        try { return Move-Item -LiteralPath "$path.new" -Destination $path -Force -ErrorAction Stop } catch { if ($i -eq 40) { throw } }
+        [Threading.Thread]::Sleep(250)
+    }
+}
+
+# Gives an account full access to a folder and its contents.
+function AllowFolder($caller, [string] $folder, [string] $account) {
+    $arguments = "`"$folder`"", '/grant', "`"${account}:(OI)(CI)F`""
+    $icacls = Start-Process -FilePath "$env:SystemRoot\System32\icacls.exe" -ArgumentList $arguments -WindowStyle Hidden -Wait -PassThru
+    if ($icacls.ExitCode) { Refuse $caller 'InvalidOperation' $folder "Windows does not give $account access to $folder (icacls ended with $($icacls.ExitCode))." }
+}
+
+# Without a drive letter, the property is the character 0.
+function DriveLetter($partition) { return "$($partition.DriveLetter)".Trim([char] 0) }
+
+function Refuse($caller, [string] $category, [string] $target, [string] $message) {
+    $caller.ThrowTerminatingError([Management.Automation.ErrorRecord]::new([InvalidOperationException]::new($message), 'Refused', $category, $target))
+}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"guestclustering.io/operator/pkg/hostagent"
 	"guestclustering.io/operator/pkg/hyperv"
@@ -86,37 +85,6 @@ func (w *World) onDVDDrive(vm string, do func(*dvdDrive) (string, error)) error 
 			return "", fmt.Errorf("%w: VM %s has no DVD drive", hostagent.NotFound, m.name)
 		}
 		return do(m.dvdDrives[0])
-	})
-}
-
-// backupTime is how long a backup on the host keeps its checkpoint.
-const backupTime = 2 * time.Minute
-
-// BackUp backs up a VM on its host. While the checkpoint of the backup exists, the VM's drives refer to other files. Shared disks
-// do not change.
-func (w *World) BackUp(vm string) error {
-	return w.onMachine(vm, func(m *machine) (string, error) {
-		for _, d := range m.drives {
-			name, isDisk := strings.CutSuffix(d.path, ".vhdx")
-			f := w.fileAt(m.host, d.path)
-			if d.shared || !isDisk || f == nil {
-				continue
-			}
-			checkpoint, err := w.createFile(m.host, name+"_"+strings.ToUpper(w.newID())+".avhdx", emptyDiskLength)
-			if err != nil {
-				return "", err
-			}
-			checkpoint.disk = f.disk
-			original := d.path
-			d.path, d.key = checkpoint.path, pathKey(checkpoint.path)
-			w.schedule.After(backupTime, func() {
-				d.path, d.key = original, pathKey(original)
-				if w.fileAt(m.host, checkpoint.path) == checkpoint {
-					w.deleteFile(checkpoint)
-				}
-			})
-		}
-		return "started to back up VM " + m.name, nil
 	})
 }
 

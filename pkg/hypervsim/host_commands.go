@@ -55,6 +55,7 @@ var commands = map[string]command{
 	"start-clusterresource":     {changing, needsCluster, startClusterResource},
 	"stop-clusterresource":      {changing, needsCluster, stopClusterResource},
 	"remove-clustergroup":       {changing, needsCluster, removeClusterGroup},
+	"grant-stampedfolderaccess": {changing, needsHost, grantStampedFolderAccess},
 	"add-antiaffinityclassname": {changing, needsCluster, addClassName},
 	"remove-antiaffinityclassname": {
 		changing, needsCluster, removeClassName,
@@ -75,8 +76,8 @@ func init() {
 		"new-item": newItem, "move-item": moveItem, "remove-item": removeItem, "copy-item": copyItem,
 		"new-scheduledtaskaction": newTaskPart, "new-scheduledtaskprincipal": newTaskPart, "new-scheduledtasksettingsset": newTaskPart,
 		"register-scheduledtask": registerTask, "start-scheduledtask": startTask, "get-scheduledtask": getTask,
-		"unregister-scheduledtask": unregisterTask,
-		"mount-vhd":                mountVHD, "dismount-vhd": dismountVHD, "invoke-cimmethod": invokeCIMMethod, "get-psdrive": getDrives,
+		"unregister-scheduledtask": unregisterTask, "start-process": startIcacls,
+		"mount-vhd": mountVHD, "dismount-vhd": dismountVHD, "invoke-cimmethod": invokeCIMMethod, "get-psdrive": getDrives,
 	} {
 		commands[name] = command{instant, needsHost, run}
 	}

@@ -28,6 +28,8 @@ type folder struct {
 	files   map[string]*file
 	// link is the target of a junction or a symbolic link. Such a folder contains nothing itself.
 	link string
+	// granted has the ids of the VMs with full control of the folder and of what is created in it.
+	granted []string
 }
 
 // file is a file. disk is nil if it is not a virtual hard disk, and medium if it is not an ISO image.

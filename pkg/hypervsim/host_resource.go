@@ -19,7 +19,7 @@ type resource struct {
 const (
 	typeVM            = "Virtual Machine"
 	typeConfiguration = "Virtual Machine Configuration"
-	// collectionsResource is the name and the type of the resource for collections of VMs. Its folder is not set.
+	// collectionsResource is the name and the type of the resource for collections of VMs.
 	collectionsResource = "Virtual Machine Cluster WMI"
 )
 
@@ -222,7 +222,7 @@ func (r *resource) parameters() []record {
 func getClusterParameter(c *call) error {
 	for _, r := range given[ownResource](c, "InputObject") {
 		if r == collectionsResource && c.wanted("ConfigStoreRootPath") {
-			c.emit(record{"name": "ConfigStoreRootPath", "value": ""})
+			c.emit(record{"name": "ConfigStoreRootPath", "value": c.w.collectionsFolder})
 		}
 	}
 	for _, r := range given[*resource](c, "InputObject") {

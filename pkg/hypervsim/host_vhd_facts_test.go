@@ -45,7 +45,7 @@ func TestFactsOfDisks(t *testing.T) {
 		"vhd-long-paths":           longPathsAreRefused,
 		"vhd-read-only-copy":       onlyWritableCopiesGetNewIdentifiers,
 		"vhd-replace-open-file":    openFilesCannotBeReplaced,
-		"vhd-set-backup":           backupsLackAFolder,
+		"vhd-set-backup":           backupsOfSetsHaveConditions,
 		"vhd-foreign-mounts":       disksOfOtherHostsAreListed,
 		"vhd-other-host-query":     onlyHostsWithTheDiskOpen("vhd-other-host-query", cmdlet.Disks("d", gold+`\data\a.vhds`)),
 		"vhd-other-host-resize":    onlyHostsWithTheDiskOpen("vhd-other-host-resize", cmdlet.ResizeVHD("r", gold+`\data\a.vhds`, 200*GiB)),
@@ -323,15 +323,6 @@ func openFilesCannotBeReplaced(t *testing.T) {
 	got := f.prompt("hv01", `C:\`).call("Move-Item", params{"LiteralPath": []any{osDisk}, "Destination": gold + `\m\m.vhdx`, "Force": true})
 	if !slices.Equal(got, []string{"error WriteError"}) {
 		t.Errorf("a disk that a VM has open is replaced: %v", got)
-	}
-}
-
-func backupsLackAFolder(t *testing.T) {
-	f := newFixture(t)
-	seen, err := inventory.DecodeClusterState(nil, f.batch(inventory.ClusterState("hv01", nil)))
-	f.ok(err)
-	if !seen.Cluster.LacksCollectionsFolder {
-		t.Error("the operator does not see that ConfigStoreRootPath is not set")
 	}
 }
 

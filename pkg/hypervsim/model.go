@@ -25,6 +25,8 @@ type Model struct {
 	FunctionalLevel int
 	// DNSOnly is whether the host cluster has no computer object in the domain, so that live migrations fail.
 	DNSOnly bool
+	// ConfigStoreRootPath is the folder for collections of VMs. Backups of VHD Sets on the hosts fail without it.
+	ConfigStoreRootPath string
 	// MigrationsNeedKerberos is whether live migrations fail from hosts whose MigrationAuthentication is CredSSP.
 	MigrationsNeedKerberos bool
 	Hosts                  []HostModel

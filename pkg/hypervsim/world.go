@@ -31,6 +31,8 @@ type World struct {
 	id       string
 	// dnsOnly is whether the host cluster has no computer object.
 	dnsOnly bool
+	// collectionsFolder is the host cluster's ConfigStoreRootPath, or empty.
+	collectionsFolder string
 	// migrationsNeedKerberos is whether live migrations with CredSSP fail.
 	migrationsNeedKerberos bool
 	// level is the functional level of the host cluster if the model sets one, or 0.
@@ -90,7 +92,8 @@ func New(model Model, clock Clock) (*World, error) {
 	w := &World{
 		facts: facts, language: speaks, clock: clock, durations: model.Durations, migrationsNeedKerberos: model.MigrationsNeedKerberos,
 		name: model.ClusterName, level: model.FunctionalLevel, dnsOnly: model.DNSOnly, byID: map[string]*machine{}, secrets: newMarker(),
-		idSeed: fmt.Sprintf("%s %d", model.ClusterName, clock.Now().UnixNano()),
+		collectionsFolder: model.ConfigStoreRootPath,
+		idSeed:            fmt.Sprintf("%s %d", model.ClusterName, clock.Now().UnixNano()),
 	}
 	w.schedule = schedule.New(clock, &w.mu)
 	w.services = newClusterServices(w)

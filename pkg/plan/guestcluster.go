@@ -144,6 +144,16 @@ type AttachedDisk struct {
 	Ready bool
 }
 
+// attach returns the calls that attach the disk to the VM of the call "vm". After a backup on the hosts, the VM merges the checkpoint of a
+// VHD Set in its folder. Access to the folder comes second, so that a member gets its disk even if Windows refuses that.
+func (d AttachedDisk) attach(id func(string) string) []hostagent.Call {
+	calls := []hostagent.Call{cmdlet.AttachSharedDisk(id("attach"), "vm", d.Path, d.Slot)}
+	if strings.HasSuffix(d.Path, ".vhds") {
+		calls = append(calls, cmdlet.GrantFolder(id("grant"), "vm", hyperv.DirName(d.Path)))
+	}
+	return calls
+}
+
 // ForGuestCluster plans the VMs of a guest cluster.
 func ForGuestCluster(want GuestCluster, seen *hyperv.Snapshot) Plan {
 	var p Plan

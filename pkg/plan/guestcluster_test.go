@@ -40,6 +40,11 @@ func runGuestClusterCases(t *testing.T, cases map[string]guestClusterCase) {
 	}
 }
 
+// grant returns the call that gives a VM access to the folder of a VHD Set.
+func grant(disk string) string {
+	return "Grant-StampedFolderAccess -Path " + hyperv.DirName(disk) + " -VMId $vm.Id"
+}
+
 // neverMade removes everything of SQL-B.
 func neverMade(g *plan.GuestCluster) { g.Members[1].RecordedID = "" }
 
@@ -113,7 +118,9 @@ var (
 		`    Add-VMScsiController -VM $vm`,
 		`    Add-VMDvdDrive -ControllerLocation 63 -ControllerNumber 0 -VM $vm`,
 		`    Add-VMHardDiskDrive -ControllerLocation 0 -ControllerNumber 1 -ControllerType SCSI -Path ` + data + ` -SupportPersistentReservations true -VM $vm`,
+		"    " + grant(data),
 		`    Add-VMHardDiskDrive -ControllerLocation 1 -ControllerNumber 1 -ControllerType SCSI -Path ` + witness + ` -SupportPersistentReservations true -VM $vm`,
+		"    " + grant(witness),
 		`    Add-ClusterVirtualMachineRole -Name payments.SQL-B -VMId $vm.Id`,
 		`    Get-ClusterResource -VMId $vm.Id`,
 		`    Set-ClusterParameter -InputObject $resource -Name OfflineAction -Value 3`,
@@ -293,7 +300,7 @@ func TestNewMembers(t *testing.T) {
 		},
 		"disk not ready": {
 			reason: "The VM is created anyway, and the disk is attached before the first start.",
-			wanted: func(g *plan.GuestCluster) { neverMade(g); g.Disks[1].Ready = false }, seen: copied, want: without(createB, 11),
+			wanted: func(g *plan.GuestCluster) { neverMade(g); g.Disks[1].Ready = false }, seen: copied, want: without(createB, 12, 13),
 		},
 		"untagged network": {
 			reason: "Without a VLAN there is none to set.",
@@ -932,7 +939,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 	waitsForDisks := `wait (Attaching): SQL-A starts once its shared disks can be attached`
 	inTheWay := `block (NameTaken): SQL-A has D:\other.vhdx in the location of disk data (controller 1, location 0); detach it`
 	runGuestClusterCases(t, map[string]guestClusterCase{
-		"missing": {reason: "A shared disk can be attached to a running VM.", seen: noWitness, want: machineA("attach disk witness", attachWitness)},
+		"missing": {reason: "A shared disk can be attached to a running VM.", seen: noWitness, want: machineA("attach disk witness", attachWitness, grant(witness))},
 		"missing and not ready": {
 			reason: "A disk that another guest cluster uses, or that does not exist yet, is not attached.",
 			wanted: func(g *plan.GuestCluster) { g.Disks[1].Ready = false }, seen: noWitness,
@@ -941,7 +948,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 			reason: "The first start waits for every disk.",
 			wanted: func(g *plan.GuestCluster) { g.Disks[1].Ready = false }, seen: all(noWitness, off), want: []string{waitsForDisks},
 		},
-		"missing, off": {reason: "It is attached before the start.", seen: all(noWitness, off), want: startA("attach disk witness, start it", attachWitness)},
+		"missing, off": {reason: "It is attached before the start.", seen: all(noWitness, off), want: startA("attach disk witness, start it", attachWitness, grant(witness))},
 		"without persistent reservations, running": {
 			reason: "The flag belongs to the attachment, and detaching the disk would take it from a running failover cluster.",
 			seen:   noFlag, want: []string{needsOff("the correct attachment of disk data")},
@@ -949,7 +956,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 		"without persistent reservations, off": {
 			reason: "It is detached, and attached with the flag.",
 			seen:   all(noFlag, off), want: startA("detach disk data from the wrong location, attach disk data, start it",
-				`Get-VMHardDiskDrive -ControllerLocation 0 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive0`, attachData),
+				`Get-VMHardDiskDrive -ControllerLocation 0 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive0`, attachData, grant(data)),
 		},
 		"in the wrong location, running": {
 			reason: "All members need the same locations, but a running member keeps the disk.",
@@ -958,7 +965,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 		"in the wrong location, off": {
 			reason: "It moves to its location.",
 			seen:   all(moved, off), want: startA("detach disk data from the wrong location, attach disk data, start it",
-				`Get-VMHardDiskDrive -ControllerLocation 7 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive0`, attachData),
+				`Get-VMHardDiskDrive -ControllerLocation 7 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive0`, attachData, grant(data)),
 		},
 		"in the wrong location and not ready, off": {
 			reason: "The operator does not change a disk that the guest cluster may not use.",
@@ -973,7 +980,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 			seen:   all(swapped, off), want: startA("detach disk data from the wrong location, detach disk witness from the wrong location, attach disk data, attach disk witness, start it",
 				`Get-VMHardDiskDrive -ControllerLocation 1 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive0`,
 				`Get-VMHardDiskDrive -ControllerLocation 0 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive2`,
-				attachData, attachWitness),
+				attachData, grant(data), attachWitness, grant(witness)),
 		},
 		"a foreign disk in its location": {reason: "The operator does not detach what someone else attached.", seen: foreign, want: []string{inTheWay}},
 		"a foreign disk in its location, off": {
@@ -996,7 +1003,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 		},
 		"no controller, off": {
 			reason: "The controller comes first, then the disk, then the start.",
-			seen:   all(noWitness, controllers(0), off), want: startA("add the controller for shared disks, attach disk witness, start it", `Add-VMScsiController -VM $vm`, attachWitness),
+			seen:   all(noWitness, controllers(0), off), want: startA("add the controller for shared disks, attach disk witness, start it", `Add-VMScsiController -VM $vm`, attachWitness, grant(witness)),
 		},
 		"released": {
 			reason: "Removing an entry detaches the disk.",

@@ -145,7 +145,7 @@ func (o *ownership) check(c hostagent.Call) error {
 			errs = append(errs, o.group(s))
 		case name == "Name" && strings.HasSuffix(c.Cmdlet, "-ClusterResource"):
 			errs = append(errs, o.resource(s))
-		case c.Cmdlet == "Add-VMHardDiskDrive" && name == "Path":
+		case name == "Path" && slices.Contains([]string{"Add-VMHardDiskDrive", "Grant-StampedFolderAccess"}, c.Cmdlet):
 			errs = append(errs, o.attachable(s))
 		case name == "Path" || name == "VHDPath" || name == "Destination":
 			errs = append(errs, o.folder(s))
@@ -246,7 +246,7 @@ func (o *ownership) stamp(text string) error {
 
 func (o *ownership) attachable(path string) error {
 	for _, d := range o.scene.guestCluster.Disks {
-		if d.Path == path && d.Ready {
+		if (d.Path == path || hyperv.DirName(d.Path) == path) && d.Ready {
 			return nil
 		}
 	}

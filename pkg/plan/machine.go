@@ -334,7 +334,7 @@ func (r *repair) attach(d AttachedDisk) {
 		r.occupied(d, *other)
 	default:
 		r.attaching = append(r.attaching, d.Path)
-		r.add("attach disk "+d.Name, cmdlet.AttachSharedDisk(r.id("attach"), "vm", d.Path, d.Slot))
+		r.add("attach disk "+d.Name, d.attach(r.id)...)
 	}
 }
 

@@ -172,7 +172,7 @@ func createMachine(p *Plan, want GuestCluster, m Member, seen *hyperv.Snapshot, 
 	for i, d := range want.Disks {
 		if d.Ready {
 			disks = append(disks, d.Path)
-			calls = append(calls, cmdlet.AttachSharedDisk(fmt.Sprintf("disk%d", i), "vm", d.Path, d.Slot))
+			calls = append(calls, d.attach(func(name string) string { return fmt.Sprintf("%s-shared%d", name, i) })...)
 		}
 	}
 	for i, d := range m.Disks {

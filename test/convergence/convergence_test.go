@@ -80,7 +80,9 @@ func history(t *testing.T, happened []act) (err error) {
 // onNewSite runs a test in its own synctest bubble.
 func onNewSite(t *testing.T, test func(*testing.T, *site)) {
 	synctest.Test(t, func(t *testing.T) {
-		world, err := hypervsim.New(hypervsim.DefaultModel(), hypervsim.NewManualClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)))
+		model := hypervsim.DefaultModel()
+		model.ConfigStoreRootPath = gold + `\Collections`
+		world, err := hypervsim.New(model, hypervsim.NewManualClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -72,7 +72,7 @@ func (s *site) expectUndisturbed(ctx context.Context, gc *v1alpha1.GuestCluster)
 
 var creationCmdlets = []string{
 	"New-StampedFolder", "Start-Work", "New-VHD", "New-VM", "Set-VM", "Remove-VMNetworkAdapter", "Add-VMNetworkAdapter",
-	"Set-VMNetworkAdapterVlan", "Add-VMScsiController", "Add-VMDvdDrive", "Add-VMHardDiskDrive", "Add-ClusterVirtualMachineRole",
+	"Set-VMNetworkAdapterVlan", "Add-VMScsiController", "Add-VMDvdDrive", "Add-VMHardDiskDrive", "Grant-StampedFolderAccess", "Add-ClusterVirtualMachineRole",
 	"Set-ClusterParameter", "Add-AntiAffinityClassName", "Start-ClusterGroup", "Set-AnswerFile",
 	"Disable-PasswordExpiry", "Remove-Item", "Rename-NetAdapter", "Set-DnsClient",
 }

@@ -390,7 +390,7 @@ var allowedCommands = map[string]string{
 	"New-ScheduledTaskAction": "Execute", "New-ScheduledTaskPrincipal": "UserId", "New-ScheduledTaskSettingsSet": "ExecutionTimeLimit",
 	"Mount-VHD": "Path", "Dismount-VHD": "DiskNumber", "Get-CimInstance": "ClassName", "Invoke-CimMethod": "InputObject", "Get-PSDrive": "PSProvider",
 	"Register-ScheduledTask": "Action", "Start-ScheduledTask": "", "Get-ScheduledTask": "TaskPath", "Unregister-ScheduledTask": "",
-	"Get-VM": "Id", "Get-VMDvdDrive": "VM", "Set-VMDvdDrive": "VMDvdDrive",
+	"Start-Process": "FilePath", "Get-VM": "Id", "Get-VMDvdDrive": "VM", "Set-VMDvdDrive": "VMDvdDrive",
 	// In guests.
 	"Get-Item": "LiteralPath", "Get-VHD": "Path", "Get-Disk": "", "Set-Disk": "Number", "Initialize-Disk": "Number", "Update-HostStorageCache": "",
 	"New-Partition": "DiskNumber", "Get-Partition": "", "Resize-Partition": "Size", "Get-PartitionSupportedSize": "", "Add-PartitionAccessPath": "AssignDriveLetter", "Format-Volume": "Partition",
@@ -400,7 +400,7 @@ var allowedCommands = map[string]string{
 	"Add-ClusterGroup": "GroupType", "Move-ClusterGroup": "Node", "Start-ClusterGroup": "Name", "Add-ClusterResource": "ResourceType", "Move-ClusterResource": "Group", "Start-ClusterResource": "Name",
 	"Set-ClusterParameter": "Multiple", "Set-ClusterResourceDependency": "Dependency",
 	"Get-DfsnRoot": "Path", "New-DfsnRoot": "TargetPath", "Remove-DfsnRoot": "Path", "Set-SmbShare": "ScopeName", "Remove-SmbShare": "ScopeName",
-	"Add-LocalGroupMember": "SID", "Get-LocalUser": "", "Set-LocalUser": "SID", "Get-ItemProperty": "LiteralPath", "Install-ADServiceAccount": "Identity", "Test-ADServiceAccount": "Identity", "Start-Process": "FilePath", "New-NetFirewallRule": "Service",
+	"Add-LocalGroupMember": "SID", "Get-LocalUser": "", "Set-LocalUser": "SID", "Get-ItemProperty": "LiteralPath", "Install-ADServiceAccount": "Identity", "Test-ADServiceAccount": "Identity", "New-NetFirewallRule": "Service",
 }
 
 // The functions in the core of the executor that the functions for tasks call, and the additional types that they use: those for

@@ -104,6 +104,7 @@ func exampleDisks() hostagent.Batch {
 		ResizeVHD("grow", exampleFolder+`\quorum.vhds`, 2<<30),
 		VMByID("vm", exampleVM), AddController("controller", "vm"),
 		AttachSharedDisk("attach", "vm", exampleFolder+`\data.vhds`, Slot{Controller: 1, Location: 0}),
+		GrantFolder("grant", "vm", exampleFolder),
 		AttachPrivateDisk("private", "vm", exampleFolder+`\tempdb.vhdx`),
 		DriveAt("drive", "vm", Slot{Controller: 1, Location: 0}), DetachDrive("detach", "drive"),
 	)

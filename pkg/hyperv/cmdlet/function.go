@@ -22,6 +22,12 @@ func RemoveStampedFolder(id, path, stamp string) hostagent.Call {
 	return call(id, "Remove-StampedFolder", p{"Path": hostagent.Text(path), "Stamp": hostagent.Text(stamp)}).With(hostagent.DeletesFiles)
 }
 
+// GrantFolder gives the VM of an earlier call full control of a folder with a stamp, and of what is created in it. Hyper-V gives it rights
+// only to the files of its disks.
+func GrantFolder(id, vmCall, path string) hostagent.Call {
+	return call(id, "Grant-StampedFolderAccess", p{"Path": hostagent.Text(path), "VMId": hostagent.Ref{Call: vmCall, Property: "Id"}})
+}
+
 // StartCopy starts to copy a file to destination.partial in a task that continues after the session ends. The task renames the file to the
 // destination when the copy is complete, and records ID, input hash, state, node, start time and error in destination.work.json. A copy
 // with an ID that is already running or completed is not started again, unless the host that executed it went down: then that host can

@@ -37,6 +37,6 @@ func KindsOf(batches []hostagent.Batch) map[string]Kind {
 var Inside = []string{
 	"Copy-Item", "Dismount-VHD", "Get-ChildItem", "Get-Content", "Get-PSDrive", "Get-ScheduledTask", "Invoke-CimMethod",
 	"Mount-VHD", "Move-Item", "New-Item", "New-ScheduledTaskAction", "New-ScheduledTaskPrincipal",
-	"New-ScheduledTaskSettingsSet", "Register-ScheduledTask", "Remove-Item", "Set-Content", "Start-ScheduledTask",
+	"New-ScheduledTaskSettingsSet", "Register-ScheduledTask", "Remove-Item", "Set-Content", "Start-Process", "Start-ScheduledTask",
 	"Test-Path", "Unregister-ScheduledTask",
 }

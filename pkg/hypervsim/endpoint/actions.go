@@ -83,7 +83,7 @@ var actions = map[string]action{
 	"EjectDisc": onVM("ejects the disc from the first DVD drive of a VM", (*hypervsim.World).EjectDisc),
 
 	"BackUp": {
-		does: "backs up a VM from its host, with a checkpoint for two minutes", fields: []string{"vm"},
+		does: "backs up a VM from its host, with checkpoints for two minutes", fields: []string{"vm"},
 		do: func(w *hypervsim.World, a control.Action) error { return w.BackUp(a.VM) },
 	},
 

@@ -98,6 +98,13 @@ var scenarios = map[string]struct {
 		on("hv02", putAnswer(disk, "<three/>")),
 		on("hv03", putAnswer(disk, "<three/>")),
 	}},
+	"access of a VM to folders": {steps: []step{
+		{meanwhile: func(f fixture) {
+			f.run("hv02", cmdlet.NewStampedFolder("folder", folder, stamp),
+				cmdlet.NewVM("new", cmdlet.NewMachine{Name: "m", Folder: folder, Version: "9.0", MemoryBytes: hypervsim.GiB, OSDisk: image}))
+		}},
+		on("hv02", grant(folder, theMachine), grant(folder, theMachine), grant(gold+`\Images`, theMachine), grant(folder, "00000000-0000-0000-0000-000000000001")),
+	}},
 	"discs": {steps: []step{
 		{meanwhile: func(f fixture) {
 			f.run("hv02", cmdlet.NewVM("new", cmdlet.NewMachine{Name: "m", Folder: folder, Version: "9.0", MemoryBytes: hypervsim.GiB, OSDisk: image}),
@@ -120,6 +127,12 @@ var scenarios = map[string]struct {
 
 // theMachine is a placeholder for the id of the VM in a scenario.
 const theMachine = "11111111-2222-4333-8444-555555555555"
+
+func grant(path, vmID string) hostagent.Call {
+	c := cmdlet.GrantFolder("1", "", path)
+	c.Parameters["VMId"] = hostagent.Text(vmID)
+	return c
+}
 
 func addName(name string) hostagent.Call    { return cmdlet.AddClassName("1", theMachine, name) }
 func removeName(name string) hostagent.Call { return cmdlet.RemoveClassName("1", theMachine, name) }

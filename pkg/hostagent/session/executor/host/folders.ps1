@@ -72,6 +72,19 @@ function Remove-StampedFolder {
     Remove-Item -LiteralPath $Path -Recurse -Force
 }
 
+# Gives a VM of this host full control of a folder with a stamp, and of what is created in it. For another folder, it fails with
+# category PermissionDenied.
+function Grant-StampedFolderAccess {
+    [CmdletBinding()]
+    param(
+        [Parameter(Mandatory)] [string] $Path,
+        [Parameter(Mandatory)] [guid] $VMId
+    )
+    $ErrorActionPreference = 'Stop'
+    if (-not (Test-Path -LiteralPath (StampFile $Path))) { Refuse $PSCmdlet 'PermissionDenied' $Path "$Path has no stamp of the operator." }
+    AllowFolder $PSCmdlet $Path "NT VIRTUAL MACHINE\$VMId"
+}
+
 function StampFile([string] $folder) { return "$folder\guestclustering.json" }
 
 # Returns the links to folders below a folder. Remove-Item of Windows PowerShell 5.1 may delete the content of their targets.

@@ -90,7 +90,7 @@ var _ = Describe("A running failover cluster", Ordered, ContinueOnFailure, func(
 			strikes: func(s *site, member string) error {
 				return s.world.DetachDisk(s.vm(member), s.files("files-data.vhds")[0])
 			},
-			takes: []string{"Add-VMHardDiskDrive", "Update-ClusterVirtualMachineConfiguration"},
+			takes: []string{"Add-VMHardDiskDrive", "Grant-StampedFolderAccess", "Update-ClusterVirtualMachineConfiguration"},
 		}),
 		Entry("the disk is taken offline in both members", disturbance{
 			strikes: func(s *site, _ string) error {

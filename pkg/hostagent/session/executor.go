@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"io/fs"
 	"strings"
+	"sync"
 )
 
 //go:embed executor
@@ -21,6 +22,9 @@ var (
 	// ExecutorHash is the SHA-256 of Executor in hexadecimal digits. The hello of a host must have the same.
 	ExecutorHash = hashOf(Executor)
 )
+
+// packedExecutor returns Executor as it is sent at the start of every session.
+var packedExecutor = sync.OnceValues(func() ([]byte, error) { return PackText([]byte(Executor)) })
 
 // joined returns the scripts that match the patterns, as one text.
 func joined(patterns ...string) string {

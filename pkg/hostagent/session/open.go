@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	mathrand "math/rand/v2"
+	"slices"
 	"strings"
 	"time"
 
@@ -55,11 +56,11 @@ func bootstrap(o Options) (nonce string, lines []byte, err error) {
 	_, _ = rand.Read(random) // never fails
 	nonce = hex.EncodeToString(random)
 	if !o.Installed {
-		text, err := PackText([]byte(Executor))
+		text, err := packedExecutor()
 		if err != nil {
 			return "", nil, err
 		}
-		lines = append(text, '\n')
+		lines = slices.Concat(text, []byte{'\n'})
 	}
 	parallel := o.Parallel
 	if o.OneShot {

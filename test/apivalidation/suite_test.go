@@ -3,6 +3,8 @@
 package apivalidation
 
 import (
+	"net/http"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -45,12 +47,28 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(apiextensionsv1.AddToScheme(scheme)).To(Succeed())
 	Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	config = plane.Config
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return noteWrites{next} })
 	kube, err = client.New(config, client.Options{Scheme: scheme})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(kube.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
 }, NodeTimeout(3*time.Minute))
 
+// written is whether the current spec may have stored an object. Most only try one.
+var written atomic.Bool
+
+type noteWrites struct{ next http.RoundTripper }
+
+func (n noteWrites) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.Method != http.MethodGet && r.Method != http.MethodDelete && !r.URL.Query().Has("dryRun") {
+		written.Store(true)
+	}
+	return n.next.RoundTrip(r)
+}
+
 var _ = AfterEach(func(ctx SpecContext) {
+	if !written.Swap(false) {
+		return
+	}
 	for _, kind := range []client.Object{&v1alpha1.GuestCluster{}, &v1alpha1.SharedDisk{}, &v1alpha1.AntiAffinityGroup{}} {
 		Expect(kube.DeleteAllOf(ctx, kind, client.InNamespace(namespace))).To(Succeed())
 	}

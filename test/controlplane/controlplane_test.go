@@ -1,6 +1,7 @@
 package controlplane
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,7 +18,7 @@ func TestControlPlane(t *testing.T) {
 		Controllers: true,
 		Kubeconfig:  kubeconfig,
 	})
-	kube, err := client.New(plane.Config, client.Options{})
+	kube, err := client.NewWithWatch(plane.Config, client.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,25 +36,10 @@ func TestControlPlane(t *testing.T) {
 		}
 	})
 	t.Run("deletions", func(t *testing.T) { testDeletions(t, kube) })
-}
 
-// A client may still watch, such as kubectl get -w in another terminal.
-func TestStopDoesNotWaitForWatches(t *testing.T) {
-	plane, err := Start(t.Context(), Options{CRDs: []string{filepath.Join("testdata", "crds")}})
-	if err != nil {
+	// The control plane must stop while a client still watches, such as kubectl get -w in another terminal. Stopping ends this watch.
+	if _, err := kube.Watch(context.WithoutCancel(t.Context()), &corev1.NamespaceList{}); err != nil {
 		t.Fatal(err)
-	}
-	kube, err := client.NewWithWatch(plane.Config, client.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	watch, err := kube.Watch(t.Context(), &corev1.NamespaceList{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer watch.Stop()
-	if err := plane.Stop(); err != nil {
-		t.Error(err)
 	}
 }
 

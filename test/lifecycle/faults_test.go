@@ -80,7 +80,7 @@ var creationCmdlets = []string{
 var _ = Describe("A fault", func() {
 	It("causes no repeated or missing step, is reported with what to do, and passes", func(ctx SpecContext) {
 		cases := []sideCase{{"a host hangs", aHostHangs}, {"a backup holds a disk that must grow", aBackupHoldsADisk}}
-		for _, faults := range deal(slices.Concat(drops(hypervsim.DropBefore, creationCmdlets...), drops(hypervsim.DropAfter, creationCmdlets...)), 9) {
+		for _, faults := range deal(slices.Concat(drops(hypervsim.DropBefore, creationCmdlets...), drops(hypervsim.DropAfter, creationCmdlets...)), 6) {
 			cases = append(cases, losesAnswers(faults))
 		}
 		cases = append(cases,

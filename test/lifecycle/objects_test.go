@@ -120,16 +120,29 @@ func conditionsOf(obj client.Object) []metav1.Condition {
 	}
 }
 
-// readAgain replaces an object with a copy that is at least as new. It prefers the suite's cache, because tests that wait would otherwise
+// readAgain replaces an object with a copy that is at least as new. It prefers the manager's cache, because tests that wait would otherwise
 // cause most of the API server's requests.
 func readAgain(ctx context.Context, obj client.Object) error {
 	key, before := client.ObjectKeyFromObject(obj), obj.GetResourceVersion()
-	if cached.Get(ctx, key, obj) == nil {
+	if cached := cacheOf(obj); cached != nil && cached.Get(ctx, key, obj) == nil {
 		if order, err := resourceversion.CompareResourceVersion(obj.GetResourceVersion(), before); err == nil && order >= 0 {
 			return nil
 		}
 	}
 	return c.Get(ctx, key, obj)
+}
+
+// cacheOf returns the cache of the running manager that watches an object, or nil.
+func cacheOf(obj client.Object) client.Reader {
+	key := client.ObjectKeyFromObject(obj)
+	if key.Namespace != "" {
+		key.Name = ""
+	}
+	cached, found := caches.Load(key)
+	if conditions, _ := declared(obj); !found || conditions == nil {
+		return nil
+	}
+	return cached.(client.Reader)
 }
 
 // condition reads an object again and returns a condition as "True Reason: message".

@@ -14,8 +14,9 @@ import (
 // parts are the files whose specs run in processes of their own, at the same time as the others. Most specs wait for something most of the
 // time.
 var parts = [][]string{
-	{"/failovercluster_", "/guestfaults_", "/accounts_", "/disturbed_", "/guestnetwork_"},
-	{"/applications_", "/roles_", "/scaleoutfileserver_", "/services_", "/sqlserver_", "/webservers_", "/workgroup_", "/stuck_", "/hosts_"},
+	{"/guestfaults_", "/accounts_", "/disturbed_"},
+	{"/failovercluster_", "/guestnetwork_", "/deletion_", "/disks_", "/drift_", "/hosts_"},
+	{"/applications_", "/roles_", "/scaleoutfileserver_", "/services_", "/sqlserver_", "/webservers_", "/workgroup_", "/stuck_"},
 }
 
 // These environment variables have the index of a process's part, and the path of a kubeconfig for the control plane.

@@ -28,7 +28,7 @@ const pool = `C:\ClusterStorage\Gold`
 const hostClusterYAML = `
 spec:
   agent: {type: Simulated, simulated: {address: "127.0.0.1:7100"}}
-  pollInterval: 1s
+  pollInterval: 2s
   storagePools: [{name: gold, path: 'C:\ClusterStorage\Gold'}]
   images: [{name: ws2022, path: 'C:\ClusterStorage\Gold\Images\ws2022.vhdx', os: WindowsServer2022}]
   media: [{name: sql2022, path: 'C:\ClusterStorage\Gold\Media\sql2022.iso'}]

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -73,8 +74,8 @@ var (
 	api    *rest.Config
 	scheme = runtime.NewScheme()
 	c      client.WithWatch
-	// cached follows the objects in the API server, and may be behind it.
-	cached cache.Cache
+	// caches has the cache of each running manager, by its namespace and by the name of its HostCluster. A cache may be behind the API server.
+	caches sync.Map
 )
 
 // connect returns the path of a kubeconfig for the control plane, and sets api. All parts of the suite share one control plane: the first
@@ -100,25 +101,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	var err error
 	c, err = client.NewWithWatch(api, client.Options{Scheme: scheme})
 	Expect(err).NotTo(HaveOccurred())
-	startCache(ctx)
 	collectMessages(context.WithoutCancel(ctx))
 })
-
-// startCache sets cached, until the suite ends.
-func startCache(ctx context.Context) {
-	GinkgoHelper()
-	var err error
-	cached, err = cache.New(api, cache.Options{Scheme: scheme})
-	Expect(err).NotTo(HaveOccurred())
-	running, stop := context.WithCancel(context.WithoutCancel(ctx))
-	ended := make(chan error, 1)
-	go func() { ended <- cached.Start(running) }()
-	DeferCleanup(func() error {
-		stop()
-		return <-ended
-	})
-	Expect(cached.WaitForCacheSync(ctx)).To(BeTrue())
-}
 
 // operator is a manager with every controller.
 type operator struct {
@@ -158,12 +142,22 @@ func startOperator(seen *requests, driver hostagent.Driver, routes controllers.G
 	drivers := func(v1alpha1.HostAgent, hostcluster.Keys) (hostagent.Driver, string, error) {
 		return driver, "in-process", nil
 	}
-	o := &operator{stop: stop, done: make(chan struct{}), clock: fastclock.New(hurry)}
+	o := &operator{done: make(chan struct{}), clock: fastclock.New(hurry)}
 	options := controllers.Options{
 		Drivers: drivers, GuestRoutes: routes, Log: slog.New(logr.ToSlogHandler(log)), Clock: o.clock,
 		Now: func() time.Time { return time.Now().Add(time.Duration(o.skipped.Load())) },
 	}
 	Expect(controllers.Setup(ctx, mgr, options)).To(Succeed())
+	keys := []client.ObjectKey{{Namespace: namespace}, {Name: hostCluster}}
+	for _, key := range keys {
+		caches.Store(key, mgr.GetCache())
+	}
+	o.stop = func() {
+		for _, key := range keys {
+			caches.CompareAndDelete(key, mgr.GetCache())
+		}
+		stop()
+	}
 	go func() {
 		defer GinkgoRecover()
 		defer close(o.done)

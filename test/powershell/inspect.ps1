@@ -5,38 +5,49 @@ param([string] $Script)
 $tokens = $null
 $errors = $null
 $ast = [Management.Automation.Language.Parser]::ParseFile($Script, [ref] $tokens, [ref] $errors)
-$newTokens = 'QuestionQuestion', 'QuestionQuestionEquals', 'QuestionDot', 'QuestionLBracket', 'QuestionMark', 'AndAnd', 'OrOr', 'Ampersand', 'Clean'
+$newTokens = [Management.Automation.Language.TokenKind[]] ('QuestionQuestion', 'QuestionQuestionEquals', 'QuestionDot', 'QuestionLBracket', 'QuestionMark', 'AndAnd', 'OrOr', 'Ampersand', 'Clean')
 foreach ($e in $errors) { "problem`t$($e.Extent.StartLineNumber)`t$($e.Message)" }
-foreach ($t in $tokens) {
-    $isCall = $t.Kind -eq 'Ampersand' -and $t.TokenFlags -notmatch 'BinaryOperator' -and ($ast.FindAll({ param($n) $n -is [Management.Automation.Language.CommandAst] -and $n.Extent.StartOffset -eq $t.Extent.StartOffset }, $true)).Count
-    if ($newTokens -contains "$($t.Kind)" -and -not $isCall) { "problem`t$($t.Extent.StartLineNumber)`t$($t.Kind) is newer than 5.1" }
-    if ($t.Kind -eq 'Number' -and $t.Text -notmatch '^-?(0x[0-9a-f]+|[0-9.]+)(e[0-9+-]+)?[ld]?([kmgtp]b)?$') { "problem`t$($t.Extent.StartLineNumber)`tthe number $($t.Text) is newer than 5.1" }
-}
-function Use($node, [string] $kind, [string] $text) { "use`t$($node.Extent.StartLineNumber)`t$kind`t$($text -replace '\s+', ' ')" }
-foreach ($n in $ast.FindAll({ $true }, $true)) {
+# A script has tens of thousands of nodes, so the loops call no function, and .NET selects the nodes.
+$everything = [Delegate]::CreateDelegate([Func[Management.Automation.Language.Ast, bool]], [Management.Automation.Language.Ast], [System.Type].GetMethod('IsInstanceOfType'))
+$commands = [Collections.Generic.HashSet[int]]::new()
+foreach ($n in $ast.FindAll($everything, $true)) {
+    $use = $null
     switch ($n.GetType().Name) {
+        'VariableExpressionAst' { $use = "variable`t$($n.VariablePath.UserPath)"; break }
         'CommandAst' {
-            $given = @($n.CommandElements | Where-Object { $_ -is [Management.Automation.Language.CommandParameterAst] } | ForEach-Object { $_.ParameterName }) -join ' '
-            if ($n.GetCommandName()) { Use $n 'command' "$($n.GetCommandName()) $given" } else { Use $n "$($n.InvocationOperator)" "$($n.CommandElements[0].GetType().Name) $($n.CommandElements[0].Extent.Text)" }
+            $null = $commands.Add($n.Extent.StartOffset)
+            $given = @(foreach ($element in $n.CommandElements) { if ($element -is [Management.Automation.Language.CommandParameterAst]) { $element.ParameterName } }) -join ' '
+            $name, $first = $n.GetCommandName(), $n.CommandElements[0]
+            $use = if ($name) { "command`t$name $given" } else { "$($n.InvocationOperator)`t$($first.GetType().Name) $($first.Extent.Text -replace '\s+', ' ')" }
+            "command`t$name`t$given"
         }
-        'InvokeMemberExpressionAst' { Use $n 'call' "$(if ($n.Static) { "$($n.Expression.Extent.Text)::" })$($n.Member.Extent.Text)" }
-        'MemberExpressionAst' { if ($n.Static) { Use $n 'static' "$($n.Expression.Extent.Text)::$($n.Member.Extent.Text)" } }
-        'ConvertExpressionAst' { Use $n 'cast' "$($n.Type.TypeName.FullName) $($n.Child.GetType().Name)" }
-        'VariableExpressionAst' { Use $n 'variable' $n.VariablePath.UserPath }
-        { $_ -in 'StringConstantExpressionAst', 'ExpandableStringExpressionAst' } { if ($n.Value -match '\.exe|\.com\b|EncodedCommand') { Use $n 'program' $n.Value } }
-        { $_ -in 'TypeExpressionAst', 'TypeConstraintAst' } { Use $n 'type' $n.TypeName.FullName }
-    }
-    switch ($n.GetType().Name) {
-        { $_ -in 'TernaryExpressionAst', 'PipelineChainAst' } { "problem`t$($n.Extent.StartLineNumber)`t$_ is newer than 5.1" }
-        'CommandAst' { "command`t$($n.GetCommandName())`t$(@($n.CommandElements | Where-Object { $_ -is [Management.Automation.Language.CommandParameterAst] } | ForEach-Object { $_.ParameterName }) -join ' ')" }
-        { $_ -in 'TypeExpressionAst', 'TypeConstraintAst' } { "type`t$($n.TypeName.FullName)`t" }
+        'InvokeMemberExpressionAst' { $use = "call`t$(if ($n.Static) { "$($n.Expression.Extent.Text)::" })$($n.Member.Extent.Text)" }
+        'MemberExpressionAst' { if ($n.Static) { $use = "static`t$($n.Expression.Extent.Text)::$($n.Member.Extent.Text)" } }
+        'ConvertExpressionAst' { $use = "cast`t$($n.Type.TypeName.FullName) $($n.Child.GetType().Name)" }
         'FunctionDefinitionAst' {
             "function`t$($n.Name)`t"
-            if (-not $n.Body.ParamBlock) { continue }
             foreach ($p in $n.Body.ParamBlock.Parameters) {
                 $mandatory = @($p.Attributes | Where-Object { $_.TypeName.Name -eq 'Parameter' -and @($_.NamedArguments | Where-Object { $_.ArgumentName -eq 'Mandatory' }).Count }).Count
                 "parameter`t$($n.Name)`t$($p.Name.VariablePath.UserPath) $($p.StaticType.Name) $([bool] $mandatory)"
             }
         }
+        default {
+            if ($_ -in 'StringConstantExpressionAst', 'ExpandableStringExpressionAst') {
+                if ($n.Value -match '\.exe|\.com\b|EncodedCommand') { $use = "program`t$($n.Value -replace '\s+', ' ')" }
+            } elseif ($_ -in 'TypeExpressionAst', 'TypeConstraintAst') {
+                $use = "type`t$($n.TypeName.FullName)"
+                "$use`t"
+            } elseif ($_ -in 'TernaryExpressionAst', 'PipelineChainAst') {
+                "problem`t$($n.Extent.StartLineNumber)`t$_ is newer than 5.1"
+            }
+        }
     }
+    if ($use) { "use`t$($n.Extent.StartLineNumber)`t$($use -replace '[\r\n]\s*', ' ')" }
+}
+$ampersand, $number = [Management.Automation.Language.TokenKind[]] ('Ampersand', 'Number')
+foreach ($t in $tokens) {
+    $kind = $t.Kind
+    if ($kind -eq $ampersand -and $commands.Contains($t.Extent.StartOffset)) { continue } # the call operator
+    if ($kind -in $newTokens) { "problem`t$($t.Extent.StartLineNumber)`t$kind is newer than 5.1" }
+    if ($kind -eq $number -and $t.Text -notmatch '^-?(0x[0-9a-f]+|[0-9.]+)(e[0-9+-]+)?[ld]?([kmgtp]b)?$') { "problem`t$($t.Extent.StartLineNumber)`tthe number $($t.Text) is newer than 5.1" }
 }

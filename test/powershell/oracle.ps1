@@ -57,10 +57,11 @@ function global:Get-Text($v) {
 # The body of every stub: notes what was bound and returns one object of the cmdlet's class.
 function global:Write-Bound($cmdlet, $bound, $command) {
     $values = @{}
+    $parameters = $command.Parameters # PowerShell builds them at each access
     foreach ($name in $bound.Keys) {
         $v = $bound[$name]
         $isList = $v -is [Collections.IList]
-        $values[$name] = @{ type = $command.Parameters[$name].ParameterType.Name; texts = @(if ($isList) { foreach ($x in $v) { Get-Text $x } } else { Get-Text $v }) }
+        $values[$name] = @{ type = $parameters[$name].ParameterType.Name; texts = @(if ($isList) { foreach ($x in $v) { Get-Text $x } } else { Get-Text $v }) }
     }
     $global:Recorded.Add(@{ cmdlet = $command.Name; set = $cmdlet.ParameterSetName; values = $values })
     if (-not $command.OutputType.Count -or -not $command.OutputType[0].Type) { return }

@@ -15,7 +15,8 @@ func grantStampedFolderAccess(c *call) error {
 		return refused("PermissionDenied", path, "%s has no stamp of the operator.", path)
 	}
 	if code := c.grantFolder(path, c.text("VMId")); code != 0 {
-		return refused("InvalidOperation", path, `Windows does not give NT VIRTUAL MACHINE\%s access to %s (icacls ended with %d).`, c.text("VMId"), path, code)
+		return refused("PermissionDenied", path, `Backups on the hosts fail until you give NT VIRTUAL MACHINE\%s full control of %s: icacls ended with %d.`,
+			c.text("VMId"), path, code)
 	}
 	return nil
 }

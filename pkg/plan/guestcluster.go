@@ -144,12 +144,14 @@ type AttachedDisk struct {
 	Ready bool
 }
 
-// attach returns the calls that attach the disk to the VM of the call "vm". After a backup on the hosts, the VM merges the checkpoint of a
-// VHD Set in its folder. Access to the folder comes second, so that a member gets its disk even if Windows refuses that.
-func (d AttachedDisk) attach(id func(string) string) []hostagent.Call {
-	calls := []hostagent.Call{cmdlet.AttachSharedDisk(id("attach"), "vm", d.Path, d.Slot)}
-	if strings.HasSuffix(d.Path, ".vhds") {
-		calls = append(calls, cmdlet.GrantFolder(id("grant"), "vm", hyperv.DirName(d.Path)))
+// grants returns the calls that give the VM of the call "vm" the folders of the VHD Sets among some disks. It merges their checkpoints
+// there after a backup on the hosts. These calls follow those that attach, so that a member gets its disks even if Windows refuses them.
+func grants(disks []string) []hostagent.Call {
+	var calls []hostagent.Call
+	for i, path := range disks {
+		if strings.HasSuffix(path, ".vhds") {
+			calls = append(calls, cmdlet.GrantFolder(fmt.Sprintf("grant%d", i), "vm", hyperv.DirName(path)))
+		}
 	}
 	return calls
 }

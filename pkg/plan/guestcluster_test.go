@@ -118,9 +118,8 @@ var (
 		`    Add-VMScsiController -VM $vm`,
 		`    Add-VMDvdDrive -ControllerLocation 63 -ControllerNumber 0 -VM $vm`,
 		`    Add-VMHardDiskDrive -ControllerLocation 0 -ControllerNumber 1 -ControllerType SCSI -Path ` + data + ` -SupportPersistentReservations true -VM $vm`,
-		"    " + grant(data),
 		`    Add-VMHardDiskDrive -ControllerLocation 1 -ControllerNumber 1 -ControllerType SCSI -Path ` + witness + ` -SupportPersistentReservations true -VM $vm`,
-		"    " + grant(witness),
+		"    " + grant(data), "    " + grant(witness),
 		`    Add-ClusterVirtualMachineRole -Name payments.SQL-B -VMId $vm.Id`,
 		`    Get-ClusterResource -VMId $vm.Id`,
 		`    Set-ClusterParameter -InputObject $resource -Name OfflineAction -Value 3`,
@@ -300,7 +299,7 @@ func TestNewMembers(t *testing.T) {
 		},
 		"disk not ready": {
 			reason: "The VM is created anyway, and the disk is attached before the first start.",
-			wanted: func(g *plan.GuestCluster) { neverMade(g); g.Disks[1].Ready = false }, seen: copied, want: without(createB, 12, 13),
+			wanted: func(g *plan.GuestCluster) { neverMade(g); g.Disks[1].Ready = false }, seen: copied, want: without(createB, 11, 13),
 		},
 		"untagged network": {
 			reason: "Without a VLAN there is none to set.",
@@ -445,6 +444,7 @@ func TestNewMembers(t *testing.T) {
 				`    Add-ClusterVirtualMachineRole -Name payments.SQL-B -VMId ` + idB,
 				`    Get-ClusterResource -VMId $vm.Id`,
 				`    Set-ClusterParameter -InputObject $resource -Name OfflineAction -Value 3`,
+				"    " + grant(data), "    " + grant(witness),
 				`    Start-ClusterGroup -Name payments.SQL-B -Wait 0`,
 			},
 		},
@@ -877,13 +877,13 @@ func TestDrift(t *testing.T) {
 			seen:   func(s *hyperv.Snapshot) { dropGroup(s, idA) },
 			want: without(machineA("make it a clustered role", `Add-ClusterVirtualMachineRole -Name payments.SQL-A -VMId `+idA,
 				`Get-ClusterResource -VMId $vm.Id`, `Set-ClusterParameter -InputObject $resource -Name OfflineAction -Value 3`,
-				`Start-ClusterGroup -Name payments.SQL-A -Wait 0`), 6),
+				`Start-ClusterGroup -Name payments.SQL-A -Wait 0`, grant(data), grant(witness)), 8),
 		},
 		"no role, off": {
 			reason: "Its role starts it.",
 			seen:   all(off, func(s *hyperv.Snapshot) { dropGroup(s, idA) }),
 			want: startA("make it a clustered role, start it", `Add-ClusterVirtualMachineRole -Name payments.SQL-A -VMId `+idA,
-				`Get-ClusterResource -VMId $vm.Id`, `Set-ClusterParameter -InputObject $resource -Name OfflineAction -Value 3`),
+				`Get-ClusterResource -VMId $vm.Id`, `Set-ClusterParameter -InputObject $resource -Name OfflineAction -Value 3`, grant(data), grant(witness)),
 		},
 		"no role, and another has its name": {
 			reason: "The operator neither changes nor starts a foreign role.",
@@ -980,7 +980,7 @@ func TestSharedDisksOfMembers(t *testing.T) {
 			seen:   all(swapped, off), want: startA("detach disk data from the wrong location, detach disk witness from the wrong location, attach disk data, attach disk witness, start it",
 				`Get-VMHardDiskDrive -ControllerLocation 1 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive0`,
 				`Get-VMHardDiskDrive -ControllerLocation 0 -ControllerNumber 1 -VM $vm`, `Remove-VMHardDiskDrive -VMHardDiskDrive $drive2`,
-				attachData, grant(data), attachWitness, grant(witness)),
+				attachData, attachWitness, grant(data), grant(witness)),
 		},
 		"a foreign disk in its location": {reason: "The operator does not detach what someone else attached.", seen: foreign, want: []string{inTheWay}},
 		"a foreign disk in its location, off": {

@@ -145,10 +145,8 @@ func (o *ownership) check(c hostagent.Call) error {
 			errs = append(errs, o.group(s))
 		case name == "Name" && strings.HasSuffix(c.Cmdlet, "-ClusterResource"):
 			errs = append(errs, o.resource(s))
-		case name == "Path" && slices.Contains([]string{"Add-VMHardDiskDrive", "Grant-StampedFolderAccess"}, c.Cmdlet):
-			errs = append(errs, o.attachable(s))
 		case name == "Path" || name == "VHDPath" || name == "Destination":
-			errs = append(errs, o.folder(s))
+			errs = append(errs, o.path(c.Cmdlet, s))
 		case name == "Stamp":
 			errs = append(errs, o.stamp(s))
 		}
@@ -157,6 +155,21 @@ func (o *ownership) check(c hostagent.Call) error {
 		errs = append(errs, o.drive(c))
 	}
 	return errors.Join(errs...)
+}
+
+// path checks the path that a cmdlet changes or uses.
+func (o *ownership) path(cmdlet, path string) error {
+	switch cmdlet {
+	case "Add-VMHardDiskDrive":
+		return o.attachable(path)
+	case "Grant-StampedFolderAccess":
+		if !slices.ContainsFunc(o.scene.guestCluster.Disks, func(d plan.AttachedDisk) bool { return d.Ready && hyperv.DirName(d.Path) == path }) {
+			return fmt.Errorf("%s is not the folder of a disk of the guest cluster", path)
+		}
+		return nil
+	default:
+		return o.folder(path)
+	}
 }
 
 // machine reports whether the operator owns a VM: it is in a folder with a member's stamp, and has the recorded ID or none is recorded.
@@ -246,7 +259,7 @@ func (o *ownership) stamp(text string) error {
 
 func (o *ownership) attachable(path string) error {
 	for _, d := range o.scene.guestCluster.Disks {
-		if (d.Path == path || hyperv.DirName(d.Path) == path) && d.Ready {
+		if d.Path == path && d.Ready {
 			return nil
 		}
 	}

@@ -63,6 +63,7 @@ func forMachine(p *Plan, want GuestCluster, m Member, vm *hyperv.Machine, seen *
 	r.dvdDrive()
 	r.privateDisks()
 	r.role()
+	r.grant()
 	r.start()
 	r.finish()
 	if len(r.calls) == 0 {
@@ -334,8 +335,23 @@ func (r *repair) attach(d AttachedDisk) {
 		r.occupied(d, *other)
 	default:
 		r.attaching = append(r.attaching, d.Path)
-		r.add("attach disk "+d.Name, d.attach(r.id)...)
+		r.add("attach disk "+d.Name, cmdlet.AttachSharedDisk(r.id("attach"), "vm", d.Path, d.Slot))
 	}
+}
+
+// grant adds access to the folders of the disks that the batch attaches. The creation of a VM without a role may have ended before it got
+// that access, so it gets all folders.
+func (r *repair) grant() {
+	if len(r.calls) == 0 {
+		return
+	}
+	var disks []string
+	for _, d := range r.want.Disks {
+		if slices.Contains(r.attaching, d.Path) || r.group == nil && d.Ready {
+			disks = append(disks, d.Path)
+		}
+	}
+	r.calls = append(r.calls, grants(disks)...)
 }
 
 // occupied blocks on a drive in a disk's location. Another shared disk there is already reported: it waits for the VM to be off.

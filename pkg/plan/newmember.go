@@ -172,7 +172,7 @@ func createMachine(p *Plan, want GuestCluster, m Member, seen *hyperv.Snapshot, 
 	for i, d := range want.Disks {
 		if d.Ready {
 			disks = append(disks, d.Path)
-			calls = append(calls, d.attach(func(name string) string { return fmt.Sprintf("%s-shared%d", name, i) })...)
+			calls = append(calls, cmdlet.AttachSharedDisk(fmt.Sprintf("disk%d", i), "vm", d.Path, d.Slot))
 		}
 	}
 	for i, d := range m.Disks {
@@ -180,6 +180,7 @@ func createMachine(p *Plan, want GuestCluster, m Member, seen *hyperv.Snapshot, 
 			calls = append(calls, d.attach(func(name string) string { return fmt.Sprintf("%s-private%d", name, i) }, seen)...)
 		}
 	}
+	calls = append(calls, grants(disks)...)
 	calls = append(calls,
 		cmdlet.MakeNewClustered("group", "vm", m.VMName()),
 		cmdlet.MachineResourceOf("resource", "vm"),

@@ -180,13 +180,13 @@ func TestPrivateDisksOfNewMembers(t *testing.T) {
 			g.Members[1].Disks = []plan.PrivateDisk{disk}
 		}
 	}
-	added := append([]string(nil), createB[:14]...)
+	added := append([]string(nil), createB[:12]...)
 	added = append(added, `    New-StampedFolder -Path `+d.Folder+` -Stamp `+d.Stamp.Encode(), `    New-VHD -Dynamic true -Path `+d.Path()+` -SizeBytes 107374182400`,
 		`    Add-VMHardDiskDrive -ControllerNumber 0 -ControllerType SCSI -Path `+d.Path()+` -VM $vm`)
 	runGuestClusterCases(t, map[string]guestClusterCase{
 		"in the spec": {
 			reason: "The VM has the disk at its first start.",
-			wanted: unmade(func(*plan.PrivateDisk) {}), seen: copied, want: append(added, createB[14:]...),
+			wanted: unmade(func(*plan.PrivateDisk) {}), seen: copied, want: append(added, createB[12:]...),
 		},
 		"removed from the spec": {
 			reason: "It is not created any more.",

@@ -171,7 +171,7 @@ var needs = []struct {
 	quota string
 	least int64
 }{
-	{"MaxEnvelopeSizekb", 250}, {"Winrs.MaxProcessesPerShell", 2}, {"Winrs.MaxMemoryPerShellMB", 1024}, {"Winrs.MaxShellsPerUser", 2},
+	{"MaxEnvelopeSizekb", 250}, {"Winrs.MaxProcessesPerShell", 18}, {"Winrs.MaxMemoryPerShellMB", 1024}, {"Winrs.MaxShellsPerUser", 2},
 	{"Winrs.IdleTimeout", 7_200_000},
 }
 

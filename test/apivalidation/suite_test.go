@@ -53,7 +53,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(kube.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
 }, NodeTimeout(3*time.Minute))
 
-// written is whether the current spec may have stored an object. Most only try one.
+// written is whether the current spec may have stored an object. Most specs use only dry runs.
 var written atomic.Bool
 
 type noteWrites struct{ next http.RoundTripper }

@@ -4,21 +4,29 @@ import (
 	"slices"
 	"testing"
 
+	"guestclustering.io/operator/pkg/hostagent"
 	"guestclustering.io/operator/pkg/hypervsim"
 )
 
-// Members get the rights that a backup of their VHD Sets needs. If Windows refuses that, they still get their disks.
+// Members get the rights that a backup of their VHD Sets needs, even if their creation is interrupted. If Windows refuses that, they still
+// get their disks.
 func TestFactsOfBackups(t *testing.T) {
+	const grant = "Grant-StampedFolderAccess"
 	t.Run("vhd-set-backup", func(t *testing.T) {
-		for refused, want := range map[bool]bool{false: true, true: false} {
+		for name, tc := range map[string]struct {
+			fault hypervsim.Fault
+			want  bool
+		}{
+			"granted":     {hypervsim.Fault{Cmdlet: grant, Kind: hypervsim.Delay}, true},
+			"interrupted": {hypervsim.Fault{Cmdlet: grant, Kind: hypervsim.DropBefore, Count: 1}, true},
+			"refused":     {hypervsim.Fault{Cmdlet: grant, Kind: hypervsim.Error, Error: hostagent.CallError{Category: "PermissionDenied"}}, false},
+		} {
 			onNewSite(t, func(t *testing.T, s *site) {
-				if refused {
-					if _, err := s.world.AddFault(hypervsim.Fault{Cmdlet: "Grant-StampedFolderAccess", Kind: hypervsim.Error}); err != nil {
-						t.Fatal(err)
-					}
+				if _, err := s.world.AddFault(tc.fault); err != nil {
+					t.Fatal(err)
 				}
-				if got := s.isBackedUp(t); got != want {
-					t.Errorf("rights are refused: %t; the disk is backed up: %t", refused, got)
+				if got := s.isBackedUp(t); got != tc.want {
+					t.Errorf("%s: the disk is backed up: %t", name, got)
 				}
 			})
 		}

@@ -121,7 +121,7 @@ var meanings = map[uint32]meaning{
 	faultBusy:                {hostagent.Throttled, "the host was too busy to accept input for PowerShell"},
 	faultInputTimeout:        {hostagent.Timeout, "PowerShell on the host did not read its input in time"},
 	faultProviderEnded:       {hostagent.Unreachable, "the process of the shell has ended on the host; " + adviceLog},
-	faultMaxProcesses:        {hostagent.Throttled, "the shell has reached its limit of processes; raise MaxProcessesPerShell on the host to 2 or more"},
+	faultMaxProcesses:        {hostagent.Throttled, "the shell has reached its limit of processes; raise MaxProcessesPerShell on the host to 18 or more"},
 	faultAborted:             {hostagent.Unreachable, "the host ended the request: its WinRM service stopped, or the shell was deleted; " + adviceLog},
 	faultLineTooLong:         {hostagent.Internal, "the host refused the command line as too long"},
 	faultNothingYet:          {hostagent.Timeout, "the host's WinRM service did not finish the request in time"},

@@ -303,3 +303,34 @@ func (f fixture) inWorld(host string, calls ...hostagent.Call) []string {
 	}
 	return out
 }
+
+// A host changes the access list of a folder only when no other host does.
+func TestHostsTakeTurnsWithAccessLists(t *testing.T) {
+	f := newFixture(t, ownNames)
+	host, lock := f.hosts()[1], map[string]any{"LiteralPath": []any{folder + `\access.lock`}}
+	vm := f.run(host, cmdlet.NewStampedFolder("folder", folder, stamp),
+		cmdlet.NewVM("new", cmdlet.NewMachine{Name: "m", Folder: folder, Version: "9.0", MemoryBytes: hypervsim.GiB, OSDisk: image}))[1].Values[0].Text("Id")
+	other := f.prompt(f.hosts()[2])
+	f.ask(other, "New-Item", map[string]any{"Path": lock["LiteralPath"], "ItemType": "File"})
+	agent := f.swept(host)
+	defer func() { f.ok(agent.Close()) }()
+	ran := func(cmdlet string) (n int) {
+		for _, e := range f.Journal(0) {
+			if e.Host == host && e.Call != nil && e.Call.Cmdlet == cmdlet {
+				n++
+			}
+		}
+		return n
+	}
+	granted := make(chan error, 1)
+	go func() { granted <- run1(t, agent, grant(folder, vm)) }()
+	f.until(func() bool { return ran("New-Item") > 1 })
+	if ran("Start-Process") > 0 {
+		t.Error("icacls runs while another host has the lock")
+	}
+	f.ask(other, "Remove-Item", lock)
+	f.ok(<-granted)
+	if left := f.ask(other, "Test-Path", lock)[0]; ran("Start-Process") != 1 || left != false {
+		t.Errorf("icacls ran %d times; the lock is left: %v", ran("Start-Process"), left)
+	}
+}

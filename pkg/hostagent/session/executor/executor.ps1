@@ -1,4 +1,4 @@
-# The executor: the only program that the guest clustering operator runs on a Hyper-V host. This first part decides what a request
+# The executor: the only script that the guest clustering operator runs on a Hyper-V host. This first part decides what a request
 # can run.
 #
 # What it does. It reads requests from its standard input and writes answers to its standard output. A request is data: a list of
@@ -18,7 +18,8 @@
 # them, and never returns them.
 #
 # The other parts. "On hosts" and "In VMs" have the listed functions, each below a comment that says what it changes and refuses.
-# "Hosts and VMs" has what these share. "Transport" and "Start and end" carry requests to InvokeBatch, and results back.
+# "Hosts and VMs" has the code that both use. "Transport" and "Start and end" carry requests to InvokeBatch or, with
+# Invoke-GuestBatch, to a VM, and results back.
 #
 # The executor needs Windows PowerShell 5.1 and .NET Framework 4.6.2. Functions declared with parentheses are internal.
 
@@ -47,7 +48,7 @@ $Surface = [ordered] @{
 # The functions that a call can name on a host. They do what no single cmdlet does.
 $HostFunctions = @(
     'Get-StampedFolder', 'New-StampedFolder', 'Remove-StampedFolder' # folders with a stamp, a file that marks them as the operator's
-    'Grant-StampedFolderAccess' # gives a VM full control of such a folder
+    'Grant-StampedFolderAccess' # gives a VM full control of such a folder, with icacls.exe
     'Start-Work' # copies an image, in a task that runs as SYSTEM
     'Set-AnswerFile' # mounts a disk in a folder with a stamp, and writes the answer file for Windows Setup to it
     'Get-RoleResource', 'Add-AntiAffinityClassName', 'Remove-AntiAffinityClassName' # the clustered roles of VMs

@@ -41,7 +41,8 @@ function Start-SqlServerSetup {
     }
     if ($TempFolder) {
         if (-not (Test-Path -LiteralPath $TempFolder)) { $null = New-Item -Path $TempFolder -ItemType Directory -Force }
-        AllowFolder $PSCmdlet $TempFolder $own['SQLSVCACCOUNT']
+        $code = AllowFolder $TempFolder $own['SQLSVCACCOUNT']
+        if ($code) { Refuse $PSCmdlet 'InvalidOperation' $TempFolder "Windows does not give $($own['SQLSVCACCOUNT']) access to $TempFolder (icacls ended with $code)." }
     }
     if ($own['SQLTEMPDBDIR']) { RemoveTempdb $own['SQLTEMPDBDIR'] }
     $null = New-Item -Path $folder -ItemType Directory -Force

@@ -72,8 +72,9 @@ function Remove-StampedFolder {
     Remove-Item -LiteralPath $Path -Recurse -Force
 }
 
-# Gives a VM of this host full control of a folder with a stamp, and of what is created in it. For another folder, it fails with
-# category PermissionDenied.
+# Gives a VM of this host full control of a folder with a stamp, and of what is created in it. For another folder, or if Windows
+# refuses, it fails with category PermissionDenied. icacls replaces the whole access list, so hosts take turns with the file
+# access.lock. A file that stays for 30 seconds was left by a host that went down.
 function Grant-StampedFolderAccess {
     [CmdletBinding()]
     param(
@@ -82,7 +83,11 @@ function Grant-StampedFolderAccess {
     )
     $ErrorActionPreference = 'Stop'
     if (-not (Test-Path -LiteralPath (StampFile $Path))) { Refuse $PSCmdlet 'PermissionDenied' $Path "$Path has no stamp of the operator." }
-    AllowFolder $PSCmdlet $Path "NT VIRTUAL MACHINE\$VMId"
+    for ($i = 0; $i -lt 120; $i++) {
+        try { $null = New-Item -Path "$Path\access.lock" -ItemType File; break } catch { [Threading.Thread]::Sleep(250) }
+    }
+    try { $code = AllowFolder $Path "NT VIRTUAL MACHINE\$VMId" } finally { Remove-Item -LiteralPath "$Path\access.lock" -ErrorAction Ignore }
+    if ($code) { Refuse $PSCmdlet 'PermissionDenied' $Path "Backups on the hosts fail until you give NT VIRTUAL MACHINE\$VMId full control of ${Path}: icacls ended with $code." }
 }
 
 function StampFile([string] $folder) { return "$folder\guestclustering.json" }

@@ -11,11 +11,11 @@ function WriteText([string] $path, [string] $text) {
     }
 }
 
-# Gives an account full access to a folder and its contents.
-function AllowFolder($caller, [string] $folder, [string] $account) {
+# Gives an account full access to a folder and its contents, and returns the exit code of icacls.
+function AllowFolder([string] $folder, [string] $account) {
     $arguments = "`"$folder`"", '/grant', "`"${account}:(OI)(CI)F`""
     $icacls = Start-Process -FilePath "$env:SystemRoot\System32\icacls.exe" -ArgumentList $arguments -WindowStyle Hidden -Wait -PassThru
-    if ($icacls.ExitCode) { Refuse $caller 'InvalidOperation' $folder "Windows does not give $account access to $folder (icacls ended with $($icacls.ExitCode))." }
+    return $icacls.ExitCode
 }
 
 # Without a drive letter, the property is the character 0.

@@ -161,14 +161,11 @@ function Send-SimulatedBlock($Stream, $Bound) {
 function Receive-SimulatedBlock {
     $in = [IO.StreamReader]::new([Console]::OpenStandardInput())
     $out = [Console]::OpenStandardOutput()
-    # Loading the modules takes longer than most blocks, so they stay. The variables of a block do not.
-    $runspace = [runspacefactory]::CreateRunspace([initialsessionstate]::CreateDefault2())
-    $runspace.Open()
     while ($null -ne ($line = $in.ReadLine())) {
         $request = [Text.Json.JsonDocument]::Parse($line).RootElement
         foreach ($variable in $request.GetProperty('environment').EnumerateObject()) { [Environment]::SetEnvironmentVariable($variable.Name, $variable.Value.GetString()) }
-        $inner = [PowerShell]::Create($runspace)
-        $null = $inner.AddScript($request.GetProperty('block').GetString(), $true)
+        $inner = [PowerShell]::Create([initialsessionstate]::CreateDefault2())
+        $null = $inner.AddScript($request.GetProperty('block').GetString())
         foreach ($argument in $request.GetProperty('arguments').EnumerateArray()) { $null = $inner.AddArgument((Read-SimulatedArgument $argument)) }
         $values, $failures = @(), @()
         try {
@@ -179,7 +176,6 @@ function Receive-SimulatedBlock {
         }
         Write-SimulatedOutput $out $values $failures
         $inner.Dispose()
-        $runspace.ResetRunspaceState()
     }
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -113,6 +114,14 @@ func TestExecutorRunsInGuests(t *testing.T) {
 		}
 		if len(results[1].Errors) != 1 || results[1].Errors[0].Category != "ResourceExists" {
 			t.Errorf("again: %+v", results[1])
+		}
+	})
+	t.Run("a volume gets the drive letter that was asked for", func(t *testing.T) {
+		unique := f.sharedDisk(own, id).Text("UniqueId")
+		results, err := f.inside(shipped, id, administrator, guestcmdlet.PreparePrivateDisk("prepare", unique, "T", guestcmdlet.Volume{Label: "data"}))
+		f.ok(errors.Join(err, results.Err()))
+		if !slices.ContainsFunc(f.Journal(0), func(e hypervsim.Entry) bool { return strings.Contains(e.Effect, unique+" the drive letter T ") }) {
+			t.Error("the volume did not get the letter T")
 		}
 	})
 	t.Run("refused logons", func(t *testing.T) {

@@ -240,7 +240,7 @@ function Write-SimulatedValue($Json, $Value) {
     elseif ($Value -is [pscredential]) { Write-SimulatedCredential $Json $Value }
     elseif ($Value -is [bool] -or $Value -is [switch]) { $Json.WriteBooleanValue([bool] $Value) }
     elseif ($Value -is [datetime]) { $Json.WriteStringValue($Value.ToUniversalTime().ToString('o')) }
-    elseif ($Value -is [string] -or $Value -is [enum] -or $Value -is [guid] -or $Value -is [timespan]) { $Json.WriteStringValue("$Value") }
+    elseif ($Value -is [string] -or $Value -is [char] -or $Value -is [enum] -or $Value -is [guid] -or $Value -is [timespan]) { $Json.WriteStringValue("$Value") }
     elseif ($Value -is [ValueType]) { $Json.WriteNumberValue([long] $Value) }
     elseif ($Value -is [Collections.IDictionary]) { Write-SimulatedTable $Json $Value }
     elseif ($Value -is [Collections.IEnumerable]) {

@@ -250,29 +250,6 @@ func addResource(c *call, n *failover.Node) error {
 	return nil
 }
 
-// setDependency answers Set-ClusterResourceDependency for resources that need all others in the expression, as in [A] and [B], or any of
-// them, as in [A] or [B].
-func setDependency(c *call, n *failover.Node) error {
-	r, err := resourceNamed(n.Cluster(), c.text("Resource"))
-	if err != nil {
-		return err
-	}
-	expression := c.text("Dependency")
-	operator := "] and ["
-	if strings.Contains(expression, "] or [") {
-		operator = "] or ["
-	}
-	names := strings.Split(strings.Trim(expression, "[]"), operator)
-	if strings.ContainsAny(strings.Join(names, ""), "[]") {
-		return refuse("InvalidArgument", hresultParameter, "ClusterInvalidDependency", expression, "The simulator does not support the dependency %q.", expression)
-	}
-	if err := n.Cluster().DependOn(r, operator == "] or [", names...); err != nil {
-		return err
-	}
-	c.did("resource " + r.Name + " now depends on " + expression)
-	return nil
-}
-
 // waitForFailoverGroup waits until the group is settled, at most for the seconds in the parameter Wait, if given.
 func (c *call) waitForFailoverGroup(g *failover.Group) {
 	for left := c.integer("Wait", -1); left != 0 && g.State() == failover.GroupPending && c.alive(); left-- {

@@ -2,6 +2,7 @@ package hypervsim
 
 import (
 	"strings"
+	"slices"
 	"testing"
 	"time"
 
@@ -107,13 +108,17 @@ func TestServicesAreBuiltStepByStep(t *testing.T) {
 	}{
 		{"IP Address 10.0.1.31", "IP Address", "", map[string]any{"Network": "client", "Address": "10.0.1.31", "SubnetMask": "255.255.255.0", "EnableDhcp": int64(0)}},
 		{"DHCP", "Network Name", "[IP Address 10.0.1.31]", map[string]any{"Name": "DHCP", "DnsName": "DHCP"}},
-		{"DHCP Service (DHCP)", "DHCP Service", "[data] and [DHCP]", map[string]any{"DatabasePath": `E:\DHCP`, "LogFilePath": `E:\DHCP`, "BackupPath": `E:\DHCP\Backup`}},
+		{"DHCP Service (DHCP)", "DHCP Service", "[data] and [DHCP] and ([IP Address 10.0.1.31])", map[string]any{"DatabasePath": `E:\DHCP`, "LogFilePath": `E:\DHCP`, "BackupPath": `E:\DHCP\Backup`}},
 	} {
 		made := p.one("Add-ClusterResource", params{"Name": r.name, "Group": "DHCP", "ResourceType": r.kind})
 		if r.needs != "" {
-			p.call("Set-ClusterResourceDependency", params{"Resource": r.name, "Dependency": r.needs})
+			p.done("Set-ClusterResourceDependency", params{"Resource": r.name, "Dependency": r.needs})
 		}
 		p.call("Set-ClusterParameter", params{"InputObject": made.Handle, "Multiple": r.properties})
+	}
+	ambiguous := params{"Resource": "DHCP", "Dependency": "[data] or [data] and [data]"}
+	if got := p.call("Set-ClusterResourceDependency", ambiguous); !slices.Equal(got, []string{"error InvalidArgument"}) {
+		t.Errorf("a dependency that lacks parentheses: %q", got)
 	}
 	if got := f.value(guestcmdlet.Groups("g"), "DHCP", "State"); got == "Online" {
 		t.Error("the role started by itself")

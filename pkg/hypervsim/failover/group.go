@@ -114,7 +114,7 @@ func (c *Cluster) makeCoreGroups(addresses []address) {
 	core := c.addGroup(c.language.Say("Cluster Group"), CoreGroup, owner)
 	ips := core.addAddresses(c.language.Say("Cluster IP Address"), addresses)
 	name := core.add(c.language.Say("Cluster Name"), NetworkName, map[string]string{"DnsName": c.Name, "ObjectGUID": c.ObjectGUID}, ips...)
-	name.anyOf = true
+	name.needsOnlyOne()
 	c.addGroup(c.language.Say("Available Storage"), AvailableStorage, owner)
 	core.bringOnline()
 }

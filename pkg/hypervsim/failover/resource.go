@@ -18,10 +18,9 @@ type Resource struct {
 	// Why is the reason of its failure.
 	Why string
 
-	dependsOn []*Resource
-	// anyOf reports whether one of its dependencies is enough.
-	anyOf   bool
-	network *Network
+	// dependsOn has sets of alternatives: it needs one resource of each set.
+	dependsOn [][]*Resource
+	network   *Network
 }
 
 // ResourceType is the name of a resource type ("Resource Types").
@@ -64,7 +63,7 @@ func (r *Resource) Cluster() *Cluster { return r.Group.cluster }
 func (g *Group) add(name string, kind ResourceType, properties map[string]string, dependsOn ...*Resource) *Resource {
 	r := &Resource{
 		Name: name, ID: g.cluster.newID(), Type: kind, State: ResourceOffline, Group: g,
-		Properties: maps.Clone(properties), dependsOn: dependsOn,
+		Properties: maps.Clone(properties), dependsOn: slices.Collect(slices.Chunk(dependsOn, 1)),
 	}
 	g.Resources = append(g.Resources, r)
 	return r
@@ -110,13 +109,22 @@ func (r *Resource) isUnanswered() bool {
 
 // carried reports whether the resource's dependencies are online.
 func (r *Resource) carried() bool {
-	online := 0
-	for _, d := range r.dependsOn {
-		if d.State == ResourceOnline {
-			online++
+	for _, alternatives := range r.dependsOn {
+		if !slices.ContainsFunc(alternatives, func(d *Resource) bool { return d.State == ResourceOnline }) {
+			return false
 		}
 	}
-	return online == len(r.dependsOn) || r.anyOf && online > 0
+	return true
+}
+
+// dependencies returns all resources that it depends on.
+func (r *Resource) dependencies() []*Resource { return slices.Concat(r.dependsOn...) }
+
+// needsOnlyOne makes its dependencies alternatives.
+func (r *Resource) needsOnlyOne() {
+	if len(r.dependsOn) > 0 {
+		r.dependsOn = [][]*Resource{r.dependencies()}
+	}
 }
 
 func (r *Resource) fail(why string) {
@@ -168,7 +176,7 @@ func (r *Resource) diskProblem(n *Node) string {
 
 // uses reports whether the resource depends on one of a type.
 func (r *Resource) uses(kind ResourceType) bool {
-	return slices.ContainsFunc(r.dependsOn, func(d *Resource) bool { return d.Type == kind })
+	return slices.ContainsFunc(r.dependencies(), func(d *Resource) bool { return d.Type == kind })
 }
 
 // AddResource adds an offline resource to a group.
@@ -183,18 +191,28 @@ func (c *Cluster) AddResource(g *Group, kind ResourceType, name string) (*Resour
 
 // DependOn replaces what a resource depends on: all of the names, or any of them. They must be in its group.
 func (c *Cluster) DependOn(r *Resource, anyOf bool, names ...string) error {
-	var on []*Resource
-	for _, name := range names {
-		other := c.Resource(name)
-		switch {
-		case other == nil:
-			return refuse(NotFound, name, "%s has no resource %s.", c.Name, name)
-		case other.Group != r.Group || other == r:
-			return refuse(Invalid, name, "%s cannot depend on %s.", r.Name, name)
-		}
-		on = append(on, other)
+	if anyOf && len(names) > 0 {
+		return c.DependOnOneOfEach(r, names)
 	}
-	r.dependsOn, r.anyOf = on, anyOf
+	return c.DependOnOneOfEach(r, slices.Collect(slices.Chunk(names, 1))...)
+}
+
+// DependOnOneOfEach replaces what a resource depends on: one of the names in each set. They must be in its group.
+func (c *Cluster) DependOnOneOfEach(r *Resource, sets ...[]string) error {
+	on := make([][]*Resource, len(sets))
+	for i, names := range sets {
+		for _, name := range names {
+			other := c.Resource(name)
+			switch {
+			case other == nil:
+				return refuse(NotFound, name, "%s has no resource %s.", c.Name, name)
+			case other.Group != r.Group || other == r:
+				return refuse(Invalid, name, "%s cannot depend on %s.", r.Name, name)
+			}
+			on[i] = append(on[i], other)
+		}
+	}
+	r.dependsOn = on
 	return nil
 }
 
@@ -235,7 +253,7 @@ func (c *Cluster) RemoveResource(r *Resource) error {
 		return refuse(InUse, r.Name, "%s is a core resource of %s.", r.Name, c.Name)
 	}
 	for _, other := range c.Resources() {
-		if slices.Contains(other.dependsOn, r) {
+		if slices.Contains(other.dependencies(), r) {
 			return refuse(InUse, r.Name, "%s depends on %s.", other.Name, r.Name)
 		}
 	}

@@ -30,7 +30,7 @@ func (c *Cluster) AddRole(kind GroupType, service ResourceType, name string, dis
 	g := c.addGroup(name, kind, c.availableStorage().Owner)
 	ips := g.addAddresses("", where)
 	network := g.add(name, naming, map[string]string{"DnsName": name, "ObjectGUID": ""}, ips...)
-	network.anyOf = true
+	network.needsOnlyOne()
 	for _, r := range storage {
 		r.transfer(g)
 	}

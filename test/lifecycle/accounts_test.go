@@ -66,7 +66,7 @@ func (s *site) badPasswords(account string) int {
 // poll that was under way logs on with the correct password.
 func (s *site) refusedSessions(since int) int {
 	n := 0
-	for _, e := range s.world.Journal(since) {
+	for _, e := range s.sent(since) {
 		if len(e.Errors) > 0 && e.Errors[0].Category == "AuthenticationError" {
 			n++
 		}

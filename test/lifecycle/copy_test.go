@@ -1,7 +1,7 @@
 package lifecycle_test
 
 import (
-	"strings"
+	"regexp"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -40,15 +40,18 @@ var _ = Describe("A copy of an image whose host fails", func() {
 func (s *site) copies(since int, prefix string) string {
 	GinkgoHelper()
 	Eventually(func() []string { return s.copiesBegun(since) }).Should(HaveLen(2))
-	Expect(s.files(prefix)).To(ContainElement(HaveSuffix(".partial")))
+	Eventually(s.files).WithArguments(prefix).Should(ContainElement(HaveSuffix(".partial")))
 	return s.copiesBegun(since)[0]
 }
+
+// copyBegins matches the effect of Start-Work, and that of the task that it starts in a real PowerShell.
+var copyBegins = regexp.MustCompile(`^started (copying |task \\GuestClustering\\[0-9a-f]+$)`)
 
 // copiesBegun returns the hosts on which copies started since an entry, in order.
 func (s *site) copiesBegun(since int) []string {
 	var hosts []string
 	for _, e := range s.changes(since) {
-		if strings.HasPrefix(e.Effect, "started copying ") {
+		if copyBegins.MatchString(e.Effect) {
 			hosts = append(hosts, e.Host)
 		}
 	}

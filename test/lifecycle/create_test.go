@@ -62,7 +62,7 @@ var _ = Describe("Creation", func() {
 		By("counting")
 		// Six are necessary. On a busy computer, the members reach a stage at different times.
 		Expect(len(writes())).To(BeNumerically("<=", 7), "status writes: %q", writes())
-		for host, n := range batches(s.changes(0)) {
+		for host, n := range batches(changing(s.sent(0))) {
 			Expect(n).To(BeNumerically("<=", 12), "changing batches on %s", host)
 		}
 		Expect(s.requests.since(0)).NotTo(ContainElement("PATCH status 409"), "statuses from old copies")
@@ -166,11 +166,17 @@ func macs(machines map[string]hyperv.Machine) map[hyperv.MAC]bool {
 // expectNothingTwice checks that no call since an entry repeated a change.
 func (s *site) expectNothingTwice(since int) {
 	GinkgoHelper()
-	done := map[string]bool{}
-	for _, e := range s.changes(since) {
+	changes, sent, done := s.changes(since), changing(s.sent(since)), map[string]bool{}
+	for _, e := range changes {
 		// Set-VM only reports that it changed settings; a VM gets two of these calls. The operator writes the same answer file
 		// again if the VM was not created after the first time.
 		if e.Effect == "" || e.Call.Cmdlet == "Set-VM" || e.Call.Cmdlet == "Set-AnswerFile" {
+			continue
+		}
+		// In a real PowerShell, named functions repeat some cmdlets, such as to record their progress.
+		if !slices.ContainsFunc(sent, func(o hypervsim.Entry) bool {
+			return atWorld(o.Call.Cmdlet) == e.Call.Cmdlet && (o.VM == "") == (e.VM == "")
+		}) {
 			continue
 		}
 		Expect(done[e.VMID+e.Effect]).To(BeFalse(), "done twice: %s %s", e.VM, e.Effect)
@@ -203,7 +209,7 @@ func (s *site) expectRest(ctx context.Context, polls int) {
 		Expect(times[request]).To(Equal(1), request)
 	}
 	Expect(s.cmdlets(from)).To(BeEmpty())
-	window := s.world.Journal(from)
+	window := s.sent(from)
 	for host, n := range batches(window) {
 		// The window may start and end in the middle of a poll.
 		Expect(n).To(BeNumerically("<=", 4*(looks(window)+2)), "batches on %s", host)

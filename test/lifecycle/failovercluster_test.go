@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -18,9 +17,6 @@ import (
 	"guestclustering.io/operator/pkg/hyperv"
 	"guestclustering.io/operator/pkg/hypervsim"
 )
-
-// forming is the maximum time until a failover cluster works, on slow computers too.
-const forming = 2 * time.Minute
 
 const failoverYAML = `
 type: Failover
@@ -89,7 +85,7 @@ func serves(ctx context.Context, gc *v1alpha1.GuestCluster) {
 // ran counts the calls of a cmdlet that changed something, or tried to.
 func (s *site) ran(cmdlet string) int {
 	n := 0
-	for _, e := range s.world.Journal(0) {
+	for _, e := range s.sent(0) {
 		if e.Call != nil && e.Call.Cmdlet == cmdlet {
 			n++
 		}
@@ -133,10 +129,10 @@ var _ = Describe("The failover cluster", func() {
 		Expect(len(writes())).To(BeNumerically("<=", 17), "status writes:\n%s", strings.Join(writes(), "\n"))
 		// Members that boot at different times are prepared separately, which takes some more batches on a busy computer than the
 		// nine that are necessary.
-		for host, n := range batches(s.changes(0)) {
+		for host, n := range batches(changing(s.sent(0))) {
 			Expect(n).To(BeNumerically("<=", 18), "changing batches on %s", host)
 		}
-		GinkgoWriter.Printf("%d status writes; changing batches by host: %v\n", len(writes()), batches(s.changes(0)))
+		GinkgoWriter.Printf("%d status writes; changing batches by host: %v\n", len(writes()), batches(changing(s.sent(0))))
 		s.expectRest(ctx, 5)
 
 		By("giving another cluster an address that a member has from DHCP")
@@ -200,6 +196,7 @@ var _ = Describe("A change of the failover cluster", func() {
 	})
 
 	It("shares another folder with other accounts, moves a disk from one role to another, and removes both at the same time", func(ctx SpecContext) {
+		skipInPowerShell("only PowerShell on Windows can look up accounts")
 		s := newSite(ctx, culture("de-DE"))
 		s.giveAccounts(ctx)
 		gc := s.guestCluster(ctx, "files", failover)

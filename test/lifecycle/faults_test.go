@@ -26,7 +26,7 @@ type sideCase struct {
 // sideBySide runs cases, a few at the same time. It prints the state after a failed case under its name.
 func sideBySide(ctx context.Context, cases []sideCase) {
 	GinkgoHelper()
-	slots := make(chan struct{}, 6)
+	slots := make(chan struct{}, abreast)
 	var wait sync.WaitGroup
 	for _, c := range cases {
 		slots <- struct{}{}
@@ -99,7 +99,9 @@ var _ = Describe("A fault", func() {
 func drops(kind hypervsim.FaultKind, cmdlets ...string) []hypervsim.Fault {
 	var faults []hypervsim.Fault
 	for _, name := range cmdlets {
-		faults = append(faults, hypervsim.Fault{Cmdlet: name, Kind: kind, Count: 1})
+		if cmdlet := atWorld(name); cmdlet != "" {
+			faults = append(faults, hypervsim.Fault{Cmdlet: cmdlet, Kind: kind, Count: 1})
+		}
 	}
 	return faults
 }

@@ -25,11 +25,11 @@ var formingCalls = map[string]int{
 	"Add-ClusterFileServerRole": 1, "New-ClusterShare": 1,
 }
 
-// done counts the calls in formingCalls that took effect.
+// done counts the calls that took effect, by cmdlet.
 func (s *site) done() map[string]int {
 	out := map[string]int{}
 	for _, e := range s.world.Journal(0) {
-		if e.Call != nil && formingCalls[e.Call.Cmdlet] > 0 && e.Effect != "" {
+		if e.Call != nil && e.Effect != "" {
 			out[e.Call.Cmdlet]++
 		}
 	}
@@ -41,8 +41,8 @@ func (s *site) unlikeFormingCalls() []string {
 	var out []string
 	done := s.done()
 	for _, name := range slices.Sorted(maps.Keys(formingCalls)) {
-		if done[name] != formingCalls[name] {
-			out = append(out, fmt.Sprintf("%s: %d times, not %d", name, done[name], formingCalls[name]))
+		if cmdlet := atWorld(name); cmdlet != "" && done[cmdlet] != formingCalls[name] {
+			out = append(out, fmt.Sprintf("%s: %d times, not %d", cmdlet, done[cmdlet], formingCalls[name]))
 		}
 	}
 	return out
@@ -130,7 +130,7 @@ var _ = Describe("Forming the failover cluster", func() {
 	It("reports at once why a validation does not start, and continues when it does", func(ctx SpecContext) {
 		s := newSite(ctx)
 		fault, err := s.world.AddFault(hypervsim.Fault{
-			Cmdlet: "Start-ClusterValidation", Kind: hypervsim.Error, Error: hostagent.CallError{Category: "InvalidOperation", Message: "Test-Cluster could not be started."},
+			Cmdlet: atWorld("Start-ClusterValidation"), Kind: hypervsim.Error, Error: hostagent.CallError{Category: "InvalidOperation", Message: "Test-Cluster could not be started."},
 		})
 		Expect(err).NotTo(HaveOccurred())
 		s.giveAccounts(ctx)

@@ -26,6 +26,7 @@ func overTheNetwork(gc *v1alpha1.GuestCluster) {
 // The network is the only way to reach Windows in these VMs.
 var _ = Describe("Members of Windows Server 2012 R2", func() {
 	It("form a working failover cluster, over the network only", func(ctx SpecContext) {
+		skipInPowerShell("the WinRM services of VMs run no real PowerShell")
 		s := newSite(ctx, settings{
 			model:       func(m *hypervsim.Model) { m.Images[0].Windows = hyperv.Build2012R2 },
 			hostCluster: func(hc *v1alpha1.HostCluster) { hc.Spec.Images[0].OS = v1alpha1.WindowsServer2012R2 },

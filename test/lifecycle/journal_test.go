@@ -44,7 +44,7 @@ func (s *site) checkCalls() {
 	GinkgoHelper()
 	collected.Lock()
 	defer collected.Unlock()
-	for _, sent := range distinct(batchesOf(s.world.Journal(0)), func(b hostagent.Batch) any { return [...]any{b.Target, len(b.Calls)} }) {
+	for _, sent := range distinct(batchesOf(s.sent(0)), func(b hostagent.Batch) any { return [...]any{b.Target, len(b.Calls)} }) {
 		build := s.builds[sent.Target.Host]
 		if sent.Target.VM != "" {
 			build = hyperv.Build2022 // the image's

@@ -49,7 +49,7 @@ var _ = Describe("A failover cluster with a node that is not a member", func() {
 
 		By("adding a server that is in no cluster")
 		_, err := s.world.AddFault(hypervsim.Fault{
-			Cmdlet: "Start-ClusterValidation", Kind: hypervsim.Error, Error: hostagent.CallError{Category: "InvalidOperation", Message: "Test-Cluster could not be started."},
+			Cmdlet: atWorld("Start-ClusterValidation"), Kind: hypervsim.Error, Error: hostagent.CallError{Category: "InvalidOperation", Message: "Test-Cluster could not be started."},
 		})
 		Expect(err).NotTo(HaveOccurred())
 		other := s.guestCluster(ctx, "other", failover, func(gc *v1alpha1.GuestCluster) { gc.Spec.Failover().Roles = nil })

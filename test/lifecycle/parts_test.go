@@ -26,7 +26,7 @@ const (
 )
 
 // share limits the suite to the specs of this process, and starts one for each of the parts. The returned function waits for them. If
-// someone selects specs, all of them run here.
+// someone selects specs, all of them run here. So they do with -powershell, where one site keeps two cores busy.
 func share(t *testing.T, suite *types.SuiteConfig, kubeconfig string) (wait func()) {
 	t.Helper()
 	if part := os.Getenv(partVariable); part != "" {
@@ -37,7 +37,7 @@ func share(t *testing.T, suite *types.SuiteConfig, kubeconfig string) (wait func
 		suite.FocusFiles = parts[i]
 		return func() {}
 	}
-	if len(suite.FocusStrings)+len(suite.FocusFiles)+len(suite.SkipStrings)+len(suite.SkipFiles) > 0 || suite.LabelFilter != "" {
+	if len(suite.FocusStrings)+len(suite.FocusFiles)+len(suite.SkipStrings)+len(suite.SkipFiles) > 0 || suite.LabelFilter != "" || engine != "" {
 		return func() {}
 	}
 	suite.SkipFiles = slices.Concat(parts...)

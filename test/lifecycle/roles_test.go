@@ -35,6 +35,7 @@ var _ = Describe("The roles of applications", func() {
 			Expect(s.world.InstallService(m.VMID, "OrdersSvc")).To(Succeed())
 		}
 		Expect(s.world.AddClusterRole(gc.Status.Members[0].VMID, "sales-ag")).To(Succeed())
+		from := s.now()
 		edit(ctx, gc, moreRoles)
 		Eventually(stalled(ctx, gc)).Should(HavePrefix(`True ApplicationMissing: role PRICES needs program C:\Prices\prices.exe, which does not exist in FILES-1, FILES-2; install it there`))
 		for _, m := range gc.Status.Members {
@@ -42,7 +43,7 @@ var _ = Describe("The roles of applications", func() {
 		}
 		servesClients(ctx, s, gc)
 		Expect(s.ran("Add-ClusterResource")).To(Equal(1))
-		Expect(s.changes(0)).To(ContainElement(HaveField("Effect", MatchRegexp("as cluster disk log, with drive [E-Z]$"))))
+		Expect(s.changes(from)).To(ContainElement(HaveField("Effect", MatchRegexp(`(as cluster disk log, with drive|the drive letter) [E-Z]\b`))))
 
 		By("removing the service from the member that runs it")
 		owner := gcMember(gc, role(gc, "ORDERS").OwnerMember)

@@ -44,7 +44,10 @@ type site struct {
 	world                  *hypervsim.World
 	hostCluster, namespace string
 	driver                 hostagent.Driver
-	// guests has the WinRM services of the VMs.
+	// sent returns a journal with the operator's calls since an entry: the world's, or with -powershell a recorder's.
+	sent func(since int) []hypervsim.Entry
+	// hosts has the WinRM services of the hosts, only with -powershell. guests has those of the VMs.
+	hosts    *remoting.Service
 	guests   *remoting.Guests
 	operator *operator
 	// builds has the Windows builds of the hosts.
@@ -61,8 +64,6 @@ type settings struct {
 	hostCluster func(*v1alpha1.HostCluster)
 	// namespace is its name; generated if it is empty.
 	namespace string
-	// driver wraps the driver between the operator and the world.
-	driver func(hostagent.Driver) hostagent.Driver
 }
 
 // disturbing are facts that hold in one spec only. Each session that hangs costs 20 seconds, and other specs count refusals.
@@ -112,11 +113,9 @@ func openSite(ctx context.Context, with ...settings) *site {
 	var err error
 	s.world, err = hypervsim.New(model, hypervsim.NewRealClock(speed))
 	Expect(err).NotTo(HaveOccurred())
-	s.driver, s.guests = s.world.Driver(), remoting.NewGuests(s.world)
-	for _, w := range with {
-		if w.driver != nil {
-			s.driver = w.driver(s.driver)
-		}
+	s.driver, s.sent, s.guests = s.world.Driver(), s.world.Journal, remoting.NewGuests(s.world)
+	if engine != "" {
+		s.serveWinRM(ctx)
 	}
 	Expect(c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.namespace}})).To(Succeed())
 	s.keys = newKeyring(context.WithoutCancel(ctx), s.namespace)
@@ -151,6 +150,9 @@ func (s *site) shut(ctx context.Context) {
 	s.checkStatuses(ctx)
 	s.operator.end()
 	Expect(s.guests.Close()).To(Succeed())
+	if s.hosts != nil {
+		Expect(s.hosts.Close()).To(Succeed())
+	}
 	journal := s.distinctEntries()
 	checkJournal(journal)
 	s.checkCalls()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -15,9 +14,6 @@ import (
 	"guestclustering.io/operator/pkg/desired"
 	"guestclustering.io/operator/pkg/hostagent"
 )
-
-// installing is the maximum time until SQL Server is on all members.
-const installing = 2 * time.Minute
 
 const sqlServerYAML = `
 - name: SQL1
@@ -70,7 +66,7 @@ func sales(gc *v1alpha1.GuestCluster) {
 // setUps counts the runs of SQL Server's set-up with an action that the operator started, or tried to.
 func (s *site) setUps(action string) int {
 	n := 0
-	for _, e := range s.world.Journal(0) {
+	for _, e := range s.sent(0) {
 		if e.Call != nil && e.Call.Cmdlet == "Start-SqlServerSetup" && e.Call.Parameters["Action"] == hostagent.Text(action) {
 			n++
 		}
@@ -81,7 +77,7 @@ func (s *site) setUps(action string) int {
 // started waits until set-up has started a number of times.
 func (s *site) started(times int) {
 	GinkgoHelper()
-	Eventually(func() int { return s.ran("Start-SqlServerSetup") }).WithTimeout(installing).Should(BeNumerically(">=", times))
+	Eventually(func() int { return s.ran("Start-SqlServerSetup") }).WithTimeout(forming).Should(BeNumerically(">=", times))
 }
 
 // besideSQL1 returns a member that does not have the role online.
@@ -115,7 +111,7 @@ var _ = Describe("SQL Server", func() {
 		other := besideSQL1(ctx, gc)
 		Expect(s.world.FailSetUp(other.VMID, 3010, "")).To(Succeed())
 		Expect(s.world.RestartGuest(other.VMID)).To(Succeed())
-		Eventually(ready(ctx, gc)).WithTimeout(installing).Should(Equal("True Succeeded"))
+		Eventually(ready(ctx, gc)).WithTimeout(forming).Should(Equal("True Succeeded"))
 		Expect(gc.Status.AccessPoints).To(ConsistOf(HaveField("Server", "SQL1.corp.example")))
 
 		By("adding a member, where set-up fails once")
@@ -124,14 +120,14 @@ var _ = Describe("SQL Server", func() {
 			Expect(c.Get(ctx, client.ObjectKeyFromObject(gc), gc)).To(Succeed())
 			return s.world.FailSetUp(desired.Recorded(gc, "FILES-3").VMID, -2068578304, "The disk is full.")
 		}).WithTimeout(forming).Should(Succeed())
-		Eventually(ready(ctx, gc)).WithTimeout(installing).Should(ContainSubstring("The disk is full."))
-		Eventually(ready(ctx, gc)).WithTimeout(installing).Should(Equal("True Succeeded"))
+		Eventually(ready(ctx, gc)).WithTimeout(forming).Should(ContainSubstring("The disk is full."))
+		Eventually(ready(ctx, gc)).WithTimeout(forming).Should(Equal("True Succeeded"))
 
 		Expect(gc.Status.FailoverCluster.Roles[0].SQLServer.Members).To(HaveLen(3))
 
 		By("removing it again")
 		edit(ctx, gc, members(2))
-		Eventually(ready(ctx, gc)).WithTimeout(installing).Should(Equal("True Succeeded"))
+		Eventually(ready(ctx, gc)).WithTimeout(forming).Should(Equal("True Succeeded"))
 		Expect(s.setUps("RemoveNode")).To(BeNumerically(">=", 1))
 	})
 
@@ -144,7 +140,7 @@ var _ = Describe("SQL Server", func() {
 		By("losing a host while set-up runs on it")
 		s.started(2)
 		Expect(s.world.FailHost(besideSQL1(ctx, gc).HostName)).To(Succeed())
-		Eventually(ready(ctx, gc)).WithTimeout(installing).Should(Equal("True Succeeded"))
+		Eventually(ready(ctx, gc)).WithTimeout(forming).Should(Equal("True Succeeded"))
 		Expect(gc.Status.AccessPoints).To(ConsistOf(HaveField("Server", `SQL1.corp.example\SALES`)))
 		Expect(s.isServed(gc, "SQL1")).To(BeTrue())
 
@@ -153,7 +149,7 @@ var _ = Describe("SQL Server", func() {
 		Eventually(func() []v1alpha1.RoleStatus {
 			Expect(c.Get(ctx, client.ObjectKeyFromObject(gc), gc)).To(Succeed())
 			return gc.Status.FailoverCluster.Roles
-		}).WithTimeout(installing).Should(BeEmpty())
+		}).WithTimeout(forming).Should(BeEmpty())
 		Expect(s.setUps("RemoveNode")).To(Equal(2))
 		Expect(s.isServed(gc, "SQL1")).To(BeFalse())
 		becomesReady(ctx, gc)
@@ -163,6 +159,6 @@ var _ = Describe("SQL Server", func() {
 // servesDatabases waits for the set-up of SQL Server on all members, and then checks that clients reach it.
 func servesDatabases(ctx context.Context, s *site, gc *v1alpha1.GuestCluster) {
 	GinkgoHelper()
-	Eventually(ready(ctx, gc)).WithTimeout(installing).Should(Equal("True Succeeded"))
+	Eventually(ready(ctx, gc)).WithTimeout(forming).Should(Equal("True Succeeded"))
 	servesClients(ctx, s, gc)
 }

@@ -95,7 +95,7 @@ var _ = Describe("A new disk of a running failover cluster", func() {
 		serves(ctx, gc)
 
 		By("initializing a disk by hand before the operator does")
-		fault, err := s.world.AddFault(hypervsim.Fault{Cmdlet: "Initialize-SharedDisk", Kind: hypervsim.Error})
+		fault, err := s.world.AddFault(hypervsim.Fault{Cmdlet: atWorld("Initialize-SharedDisk"), Kind: hypervsim.Error})
 		Expect(err).NotTo(HaveOccurred())
 		add("dumps", "20Gi")
 		Eventually(func() int { return s.world.Faults()[0].Hit }).Should(BeNumerically(">", 0))

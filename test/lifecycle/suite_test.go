@@ -36,16 +36,24 @@ import (
 	"guestclustering.io/operator/test/fastclock"
 )
 
-const (
+// The pace of the suite; usePowerShell changes it.
+var (
 	// speed shortens the normal durations of the world.
-	speed = 100
+	speed = 100.0
 	// hurry is the speed of the operator's polls, relative to real time.
 	hurry = 4
 	// patience is the maximum time that the suite waits for a condition.
 	patience = 30 * time.Second
+	// forming is the maximum time until a failover cluster works, on slow computers too.
+	forming = 2 * time.Minute
+	// abreast is how many sites sideBySide runs at the same time.
+	abreast = 6
 )
 
 func TestLifecycle(t *testing.T) {
+	if *throughPowerShell {
+		usePowerShell(t)
+	}
 	RegisterFailHandler(Fail)
 	SetDefaultEventuallyTimeout(patience)
 	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)

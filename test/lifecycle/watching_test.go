@@ -141,18 +141,21 @@ func (s *site) now() int {
 	return journal[len(journal)-1].Seq
 }
 
-// changes returns the changing calls since an entry that ran completely or partly.
-func (s *site) changes(since int) []hypervsim.Entry {
-	return slices.DeleteFunc(s.world.Journal(since), func(e hypervsim.Entry) bool {
+// changes returns the changing calls that the world got since an entry, with their effects.
+func (s *site) changes(since int) []hypervsim.Entry { return changing(s.world.Journal(since)) }
+
+// changing returns the changing calls of a journal that ran completely or partly.
+func changing(journal []hypervsim.Entry) []hypervsim.Entry {
+	return slices.DeleteFunc(journal, func(e hypervsim.Entry) bool {
 		// Calls in a VM have their own entries, in addition to that of the call that carried them.
 		return e.Call == nil || !e.Call.Changes() || e.State == hostagent.NotRun || e.Call.Cmdlet == "Invoke-GuestBatch"
 	})
 }
 
-// cmdlets returns the names of the changing calls since an entry, in order.
+// cmdlets returns the names of the changing calls that the operator sent since an entry, in order.
 func (s *site) cmdlets(since int) []string {
 	var out []string
-	for _, e := range s.changes(since) {
+	for _, e := range changing(s.sent(since)) {
 		out = append(out, e.Call.Cmdlet)
 	}
 	return out
@@ -177,7 +180,7 @@ func batches(entries []hypervsim.Entry) map[string]int {
 func (s *site) polls(n int) {
 	GinkgoHelper()
 	from := s.now()
-	Eventually(func() int { return looks(s.world.Journal(from)) }).Should(BeNumerically(">=", n))
+	Eventually(func() int { return looks(s.sent(from)) }).Should(BeNumerically(">=", n))
 }
 
 // looks returns how often the operator polled the host cluster in some entries of the journal.

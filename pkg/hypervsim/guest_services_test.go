@@ -1,8 +1,8 @@
 package hypervsim
 
 import (
-	"strings"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 

@@ -144,8 +144,8 @@ type AttachedDisk struct {
 	Ready bool
 }
 
-// grants returns the calls that give the VM of the call "vm" the folders of the VHD Sets among some disks. It merges their checkpoints
-// there after a backup on the hosts. These calls follow those that attach, so that a member gets its disks even if Windows refuses them.
+// grants returns the calls that give the VM of the call "vm" the folders of the VHD Sets among some disks. After a backup on the hosts,
+// the VM merges their checkpoints there. These calls follow those that attach, so that a member gets its disks even if Windows refuses them.
 func grants(disks []string) []hostagent.Call {
 	var calls []hostagent.Call
 	for i, path := range disks {

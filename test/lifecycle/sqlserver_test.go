@@ -89,8 +89,11 @@ func besideSQL1(ctx context.Context, gc *v1alpha1.GuestCluster) v1alpha1.MemberS
 	return gc.Status.Members[i]
 }
 
+const filesFromTheFuture = "an interrupted set-up seems to have just started, because the world's clock is ahead of PowerShell's"
+
 var _ = Describe("SQL Server", func() {
 	It("is installed although its set-up is interrupted and fails, and gains and loses a member", func(ctx SpecContext) {
+		skipInPowerShell(filesFromTheFuture)
 		s := newSite(ctx)
 		s.giveAccounts(ctx)
 		Expect(s.world.DenyServiceAccount("sql1", "FILES-2")).To(Succeed())
@@ -132,6 +135,7 @@ var _ = Describe("SQL Server", func() {
 	})
 
 	It("runs as an account with a password, uses several disks, and is removed with its role", func(ctx SpecContext) {
+		skipInPowerShell(filesFromTheFuture)
 		s := newSite(ctx)
 		s.giveAccounts(ctx)
 		s.giveSecret(ctx, "sql-account", map[string]string{"username": `CORP\sql-ops`, "password": "Run-the-members-1"})

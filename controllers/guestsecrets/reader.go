@@ -3,12 +3,9 @@ package guestsecrets
 
 import (
 	"context"
-	"maps"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"guestclustering.io/operator/api/v1alpha1"
@@ -23,8 +20,7 @@ type Reader struct {
 	API client.Reader
 	Now func() time.Time
 
-	// recent has the recentSecrets by guest cluster.
-	recent sync.Map
+	recent recentSecrets
 }
 
 // Result is what the Secrets of a guest cluster have.
@@ -39,45 +35,18 @@ type Result struct {
 	versions map[string]guestpool.SecretVersion
 }
 
-// Read reads all Secrets of a guest cluster that it has not just read. It reports missing and invalid values, and continues. It only returns
-// errors of the API server.
+// Read reads all Secrets of a guest cluster, except those that it has just read for any guest cluster. It reports missing and invalid values,
+// and continues. It only returns errors of the API server.
 func (r *Reader) Read(ctx context.Context, gc *v1alpha1.GuestCluster) (Result, error) {
-	recent := r.lately(gc)
-	defer recent.dropMissing()
-	s := &reading{reader: r.API, gc: gc, read: recent.byName}
+	s := r.newReading(gc)
 	err := s.all(ctx)
 	s.versions = versions(s.read)
 	return s.Result, err
 }
 
+func (r *Reader) newReading(gc *v1alpha1.GuestCluster) *reading {
+	return &reading{reader: recentReader{r.API, &r.recent, r.recent.editedAt(gc), r.Now}, gc: gc, read: map[string]*corev1.Secret{}}
+}
+
 // Forget drops what is remembered of a deleted guest cluster.
-func (r *Reader) Forget(guestCluster string) { r.recent.Delete(guestCluster) }
-
-// secretAge is how long the Secrets that a reconcile has read are used again. Several reconciles often follow each other within a second.
-const secretAge = time.Second
-
-// recentSecrets has the Secrets of one version of a guest cluster's spec by name. An edit of the spec reads them again, because its author may
-// have changed both.
-type recentSecrets struct {
-	uid        types.UID
-	generation int64
-	since      time.Time
-	byName     map[string]*corev1.Secret
-}
-
-// lately returns the Secrets that a guest cluster does not need to read again. The caller adds what it reads.
-func (r *Reader) lately(gc *v1alpha1.GuestCluster) *recentSecrets {
-	key, now := client.ObjectKeyFromObject(gc).String(), r.Now()
-	last, _ := r.recent.Load(key)
-	if s, ok := last.(*recentSecrets); ok && s.uid == gc.UID && s.generation == gc.Generation && now.Sub(s.since) < secretAge {
-		return s
-	}
-	s := &recentSecrets{uid: gc.UID, generation: gc.Generation, since: now, byName: map[string]*corev1.Secret{}}
-	r.recent.Store(key, s)
-	return s
-}
-
-// dropMissing removes the Secrets that could not be read or do not exist yet, so that the next reconcile looks for them.
-func (s *recentSecrets) dropMissing() {
-	maps.DeleteFunc(s.byName, func(_ string, secret *corev1.Secret) bool { return secret == nil || secret.UID == "" })
-}
+func (r *Reader) Forget(guestCluster string) { r.recent.forget(guestCluster) }

@@ -59,3 +59,28 @@ func TestSecretsAreReadOncePerSecond(t *testing.T) {
 	now = now.Add(secretAge)
 	expect("later", "second", 0, 1)
 }
+
+func TestGuestClustersShareTheReadingOfASecret(t *testing.T) {
+	now := time.Unix(0, 0)
+	secretIn := func(namespace string) *corev1.Secret {
+		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "corp"}, Data: map[string][]byte{keyPassword: []byte(namespace)}}
+	}
+	reader := &counter{Reader: fake.NewClientBuilder().WithObjects(secretIn("payments"), secretIn("billing")).Build()}
+	r := &Reader{API: reader, Now: func() time.Time { return now }}
+	for i, wantReads := range []int{3, 2} {
+		reader.reads = 0
+		for _, key := range [][2]string{{"payments", "files"}, {"payments", "sql"}, {"billing", "files"}} {
+			gc := &v1alpha1.GuestCluster{ObjectMeta: metav1.ObjectMeta{Namespace: key[0], Name: key[1], Generation: 1}}
+			gc.Spec.Machine.Setup.AdministratorSecretRef = &v1alpha1.SecretReference{Name: "corp"}
+			result, err := r.Read(t.Context(), gc)
+			if got := result.Keys.Administrator.Password.Reveal(); err != nil || got != gc.Namespace {
+				t.Fatalf("%s got the password %q and the error %v", key, got, err)
+			}
+		}
+		// A new guest cluster reads its Secrets itself.
+		if reader.reads != wantReads {
+			t.Errorf("round %d took %d reads, want %d", i, reader.reads, wantReads)
+		}
+		now = now.Add(secretAge)
+	}
+}

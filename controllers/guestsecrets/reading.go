@@ -26,7 +26,7 @@ const (
 type reading struct {
 	Result
 
-	reader client.Reader
+	reader recentReader
 	gc     *v1alpha1.GuestCluster
 	// read has the Secrets that were already read, or nil if that failed.
 	read map[string]*corev1.Secret
@@ -171,8 +171,8 @@ func (s *reading) valueAs(ctx context.Context, name, key string, parse func([]by
 func (s *reading) data(ctx context.Context, name, key string) ([]byte, error) {
 	secret, known := s.read[name]
 	if !known {
-		secret = &corev1.Secret{}
-		err := s.reader.Get(ctx, client.ObjectKey{Namespace: s.gc.Namespace, Name: name}, secret)
+		var err error
+		secret, err = s.reader.get(ctx, client.ObjectKey{Namespace: s.gc.Namespace, Name: name})
 		switch {
 		case strings.Contains(name, "/"):
 			secret = nil
@@ -180,10 +180,8 @@ func (s *reading) data(ctx context.Context, name, key string) ([]byte, error) {
 		case apierrors.IsNotFound(err) && s.makes(name):
 			secret = s.makeAdministrator()
 		case apierrors.IsNotFound(err):
-			secret = nil
 			s.miss(fmt.Sprintf("Secret %s does not exist in namespace %s; create it with %s", name, s.gc.Namespace, keysWith(key)))
 		case apierrors.IsForbidden(err):
-			secret = nil
 			s.miss(fmt.Sprintf("the operator is not allowed to read Secret %s in namespace %s; ask the platform team to allow it", name, s.gc.Namespace))
 		case err != nil:
 			return nil, fmt.Errorf("reading Secret %s/%s: %w", s.gc.Namespace, name, err)

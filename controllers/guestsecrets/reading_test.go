@@ -2,6 +2,7 @@ package guestsecrets
 
 import (
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -70,10 +71,8 @@ func secretsWith(username, password string) *reading {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "payments", Name: "corp"},
 		Data:       map[string][]byte{keyUsername: []byte(username), keyPassword: []byte(password)},
 	}
-	return &reading{
-		reader: fake.NewClientBuilder().WithObjects(secret).Build(), read: map[string]*corev1.Secret{},
-		gc: &v1alpha1.GuestCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "payments", Name: "files"}},
-	}
+	r := &Reader{API: fake.NewClientBuilder().WithObjects(secret).Build(), Now: time.Now}
+	return r.newReading(&v1alpha1.GuestCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "payments", Name: "files"}})
 }
 
 // A name with a slash is not a path in the API, which would answer with an error instead of "not found".

@@ -9,6 +9,8 @@ package execute
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"reflect"
@@ -72,8 +74,9 @@ type Executor struct {
 
 // memory is the last result of a step.
 type memory struct {
-	// outcome has no error if the step succeeded.
+	// outcome is empty if the step succeeded. Then only the digest of its batch stays, which is small and has no secrets.
 	outcome    Failure
+	succeeded  digest
 	generation int64
 	ran, until time.Time
 }
@@ -192,7 +195,7 @@ func (e *Executor) Failures(object string, generation int64) []Failure {
 // password.
 func (m memory) isOver(now plan.Step) bool {
 	if m.outcome.Err == nil {
-		return !same(m.outcome.Step.Batch, now.Batch)
+		return m.succeeded != digestOf(now.Batch)
 	}
 	return m.outcome.Class == hostagent.Unauthenticated && !reflect.DeepEqual(m.outcome.Step.Batch, now.Batch)
 }
@@ -222,13 +225,16 @@ func (e *Executor) remember(object string, generation int64, outcomes []Failure,
 	}
 	for _, o := range outcomes {
 		out.Ran = append(out.Ran, o.Step)
-		before, again := e.steps[object][o.Step.Key]
-		if o.Err == nil && again && (before.outcome.Err != nil || !same(before.outcome.Step.Batch, o.Step.Batch)) {
-			e.limiter.Forget(object + "/" + o.Step.Key)
+		m := memory{outcome: o, generation: generation, ran: e.clock.Now()}
+		if o.Err == nil {
+			m.outcome, m.succeeded = Failure{}, digestOf(o.Step.Batch)
+			if m.succeeded != e.steps[object][o.Step.Key].succeeded {
+				e.limiter.Forget(object + "/" + o.Step.Key)
+			}
 		}
 		delay := e.limiter.When(object + "/" + o.Step.Key)
-		now := e.clock.Now()
-		e.steps[object][o.Step.Key] = memory{outcome: o, generation: generation, ran: now, until: now.Add(delay)}
+		m.until = m.ran.Add(delay)
+		e.steps[object][o.Step.Key] = m
 		if o.Err != nil {
 			out.Failures = append(out.Failures, o)
 			out.retryIn(delay)
@@ -236,11 +242,13 @@ func (e *Executor) remember(object string, generation int64, outcomes []Failure,
 	}
 }
 
-// same reports whether two batches are equal except for their secrets. A successful step is not repeated just because a password changed.
-func same(a, b hostagent.Batch) bool { return reflect.DeepEqual(withoutSecrets(a), withoutSecrets(b)) }
+// digest identifies a batch without its secrets. A successful step is not repeated just because a password changed.
+type digest [sha256.Size]byte
 
-func withoutSecrets(b hostagent.Batch) hostagent.Parameters {
-	return hostagent.Parameters{"batch": hostagent.Nested{Batch: b}}.ReplaceSecrets(func(hostagent.Secret) hostagent.Secret { return hostagent.Secret{} })
+func digestOf(b hostagent.Batch) digest {
+	withoutSecrets := hostagent.Parameters{"batch": hostagent.Nested{Batch: b}}.ReplaceSecrets(func(hostagent.Secret) hostagent.Secret { return hostagent.Secret{} })
+	text, _ := json.Marshal(withoutSecrets) // A batch that cannot be encoded cannot be sent either, so it never succeeds.
+	return sha256.Sum256(text)
 }
 
 func (o *Outcome) retryIn(d time.Duration) {

@@ -154,10 +154,10 @@ func Encode(s Settings) (hostagent.Secret, error) {
 	if err := check("the product key", s.ProductKey.Reveal()); err != nil {
 		return hostagent.Secret{}, err
 	}
-	if s.Administrator != "" && !accountName.MatchString(s.Administrator) {
+	if s.Administrator != "" && !isName(s.Administrator, accountName, 20) {
 		return hostagent.Secret{}, fmt.Errorf("answer file: the administrator's name must have 1 to 20 letters, digits, spaces, dots, dashes or underscores")
 	}
-	if s.DNSSuffix != "" && !dnsName.MatchString(s.DNSSuffix) {
+	if s.DNSSuffix != "" && !isName(s.DNSSuffix, dnsName, 155) {
 		return hostagent.Secret{}, fmt.Errorf("answer file: the DNS suffix must have at most 155 letters, digits, dots, dashes or underscores")
 	}
 	text, err := xml.MarshalIndent(s.document(), "", "  ")
@@ -195,11 +195,16 @@ func (s Settings) document() document {
 	}}
 }
 
+// isName checks the length outside the pattern, where each repetition would take the memory for all letters of Unicode.
+func isName(text string, pattern *regexp.Regexp, longest int) bool {
+	return pattern.MatchString(text) && utf8.RuneCountInString(text) <= longest
+}
+
 // accountName matches names of local accounts without characters that have a meaning on a command line.
-var accountName = regexp.MustCompile(`^[\p{L}\p{N} ._-]{1,20}$`)
+var accountName = regexp.MustCompile(`^[\p{L}\p{N} ._-]+$`)
 
 // dnsName matches DNS names, which have no such characters either.
-var dnsName = regexp.MustCompile(`^[\p{L}\p{N}._-]{1,155}$`)
+var dnsName = regexp.MustCompile(`^[\p{L}\p{N}._-]+$`)
 
 const (
 	// rename gives the built-in administrator a new name. Its SID ends with -500 in every language ("Well-known SIDs"). If that fails, set-up

@@ -90,19 +90,26 @@ var (
 
 // matcher returns a function that reports whether an object matches an LDAP filter. At least one of the comparisons in the filter must
 // match.
-func matcher(filter string) (func(record) bool, error) {
+func matcher(filter string) (func(object) bool, error) {
 	if !ldapFilter.MatchString(filter) {
 		return nil, refuse("InvalidArgument", hresultParameter, "ActiveDirectoryCmdlet:Microsoft.ActiveDirectory.Management.ADFilterParsingException", filter,
 			"The search filter cannot be recognized: the simulator supports only comparisons and alternatives of them.")
 	}
-	terms := ldapTerm.FindAllStringSubmatch(filter, -1)
-	return func(r record) bool {
-		return slices.ContainsFunc(terms, func(t []string) bool {
-			if values, isList := r[strings.ToLower(t[1])].([]any); isList {
-				return slices.ContainsFunc(values, func(v any) bool { return matchesPrefix(asText(v), t[2]) })
+	type term struct{ attribute, escaped, value string }
+	var terms []term
+	for _, t := range ldapTerm.FindAllStringSubmatch(filter, -1) {
+		terms = append(terms, term{strings.ToLower(t[1]), t[2], unescapeLDAP(t[2])})
+	}
+	return func(o object) bool {
+		return slices.ContainsFunc(terms, func(t term) bool {
+			switch value := o.property(t.attribute).(type) {
+			case []any:
+				return slices.ContainsFunc(value, func(v any) bool { return matchesPrefix(asText(v), t.escaped) })
+			case string:
+				return strings.EqualFold(value, t.value)
+			default:
+				return false
 			}
-			value, ok := r[strings.ToLower(t[1])].(string)
-			return ok && strings.EqualFold(value, unescapeLDAP(t[2]))
 		})
 	}, nil
 }
@@ -130,14 +137,16 @@ func computerRecord(d *windows.Domain, computer *windows.Computer) record {
 	}
 }
 
-// directoryObjects returns the containers, computers and accounts of the domain.
-func directoryObjects(d *windows.Domain) []record {
+// directoryObjects returns the containers, computers and accounts of the domain that match.
+func directoryObjects(d *windows.Domain, matches func(object) bool) []record {
 	var out []record
 	for _, container := range slices.Sorted(maps.Keys(d.Rights)) {
 		out = append(out, record{"distinguishedname": container, "objectclass": "organizationalUnit"})
 	}
 	for _, computer := range d.Computers {
-		out = append(out, computerRecord(d, computer))
+		if matches(computerObject{d, computer}) {
+			out = append(out, computerRecord(d, computer))
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.Managed)) {
 		out = append(out, record{
@@ -152,10 +161,38 @@ func directoryObjects(d *windows.Domain) []record {
 		})
 	}
 	for _, r := range out {
-		names := slices.DeleteFunc(slices.Sorted(maps.Keys(d.PrincipalNames)), func(name string) bool { return !strings.EqualFold(d.PrincipalNames[name], asText(r["samaccountname"])) })
-		r["serviceprincipalname"] = list(names)
+		r["serviceprincipalname"] = principalNames(d, asText(r["samaccountname"]))
 	}
-	return out
+	return slices.DeleteFunc(out, func(r record) bool { return !matches(r) })
+}
+
+func principalNames(d *windows.Domain, account string) []any {
+	return list(slices.DeleteFunc(slices.Sorted(maps.Keys(d.PrincipalNames)), func(name string) bool { return !strings.EqualFold(d.PrincipalNames[name], account) }))
+}
+
+// computerObject is a computer for a search. A record for each of thousands of computers would take too long.
+type computerObject struct {
+	domain   *windows.Domain
+	computer *windows.Computer
+}
+
+func (o computerObject) String() string { return o.computer.DistinguishedName }
+
+func (o computerObject) property(name string) any {
+	switch name {
+	case "name", "cn":
+		return o.computer.Name
+	case "samaccountname":
+		return o.computer.Name + "$"
+	case "objectguid":
+		return o.computer.GUID
+	case "distinguishedname":
+		return o.computer.DistinguishedName
+	case "serviceprincipalname":
+		return principalNames(o.domain, o.computer.Name+"$")
+	default:
+		return computerRecord(o.domain, o.computer)[name]
+	}
 }
 
 func getADComputer(c *call) error {
@@ -185,7 +222,7 @@ func getADComputer(c *call) error {
 		return err
 	}
 	for _, computer := range d.Computers {
-		if matches(computerRecord(d, computer)) {
+		if matches(computerObject{d, computer}) {
 			show(computer)
 		}
 	}
@@ -273,7 +310,7 @@ func (c *call) objectsMeant(d *windows.Domain, by *windows.DomainAccount) ([]rec
 	if err != nil {
 		return nil, err
 	}
-	found := slices.DeleteFunc(directoryObjects(d), func(r record) bool { return !matches(r) })
+	found := directoryObjects(d, matches)
 	if len(found) == 0 && one != "" {
 		return nil, noIdentity(one, d)
 	}
@@ -281,17 +318,17 @@ func (c *call) objectsMeant(d *windows.Domain, by *windows.DomainAccount) ([]rec
 }
 
 // objectMatcher returns a function that selects the objects of a call. If the call is for one object that must exist, one is its name.
-func (c *call) objectMatcher() (matches func(record) bool, one string, err error) {
+func (c *call) objectMatcher() (matches func(object) bool, one string, err error) {
 	identity, base := c.text("Identity"), c.text("SearchBase")
 	switch {
 	case identity != "" && c.w.facts.Holds("ad-token-groups-query") && slices.Contains(c.texts("Properties"), "tokenGroups"):
 		return nil, "", refuse("InvalidOperation", hresultInvalidState, "ActiveDirectoryServer:8333", identity, "Directory object not found: only a search for a single object returns tokenGroups.")
 	case identity != "":
-		return func(r record) bool {
-			return strings.EqualFold(asText(r["objectguid"]), strings.Trim(identity, "{}")) || strings.EqualFold(asText(r["distinguishedname"]), identity)
+		return func(o object) bool {
+			return strings.EqualFold(asText(o.property("objectguid")), strings.Trim(identity, "{}")) || strings.EqualFold(asText(o.property("distinguishedname")), identity)
 		}, identity, nil
 	case strings.EqualFold(c.text("SearchScope"), "Base"):
-		return func(r record) bool { return strings.EqualFold(asText(r["distinguishedname"]), base) }, base, nil
+		return func(o object) bool { return strings.EqualFold(asText(o.property("distinguishedname")), base) }, base, nil
 	default:
 		matches, err = matcher(c.text("LDAPFilter"))
 		return matches, "", err

@@ -180,7 +180,10 @@ func (c *Cluster) taken(ip netip.Addr) bool {
 
 // Offers reports whether one of the cluster's resources has an address.
 func (c *Cluster) Offers(ip netip.Addr) bool {
-	return slices.ContainsFunc(c.Resources(), func(r *Resource) bool { return r.Type == IPAddress && r.Properties["Address"] == ip.String() })
+	text := ip.String()
+	return slices.ContainsFunc(c.Groups, func(g *Group) bool {
+		return slices.ContainsFunc(g.Resources, func(r *Resource) bool { return r.Type == IPAddress && r.Properties["Address"] == text })
+	})
 }
 
 // addAddresses adds IP Address resources to a group.

@@ -40,25 +40,29 @@ func (r *Reconciler) reserveMACs(ctx context.Context, gc *v1alpha1.GuestCluster,
 	if len(adapters) == 0 || !hosts.Readable() {
 		return macs{}, nil
 	}
-	// Host clusters may share networks, so the addresses of all guest clusters count.
-	var others v1alpha1.GuestClusterList
-	if err := r.Client.List(ctx, &others, client.UnsafeDisableDeepCopy); err != nil {
-		return macs{}, fmt.Errorf("listing guest clusters: %w", err)
-	}
 	// The guest cluster may have named another host cluster before.
 	r.Resolver.Pool.ReleaseMACs(string(gc.UID), gc.Spec.HostClusterRef.Name)
 	mayAssign, err := r.mayAssign(ctx, hosts.Object.Name)
 	if err != nil {
 		return macs{}, err
 	}
-	out, used := macs{ranges: rangesOf(hosts.Object), reserved: map[string]hyperv.MAC{}}, desired.UsedMACs(others.Items)
-	allowed := func(mac hyperv.MAC) bool { return !used[mac] && mayAssign(mac) }
+	out := macs{ranges: rangesOf(hosts.Object), reserved: map[string]hyperv.MAC{}}
+	// Host clusters may share networks, so the addresses of all guest clusters count.
+	var failure error
+	allowed := func(mac hyperv.MAC) bool {
+		if failure != nil || !mayAssign(mac) {
+			return false
+		}
+		var recorded bool
+		recorded, failure = hostref.IsRecorded(ctx, r.Client, mac)
+		return failure == nil && !recorded
+	}
 	for _, adapter := range adapters {
 		if mac, err := hosts.Cluster.ReserveMACIf(string(gc.UID)+"/"+adapter, out.ranges, allowed); err == nil {
 			out.reserved[adapter] = mac
 		}
 	}
-	return out, nil
+	return out, failure
 }
 
 // taken are those of the addresses and names that the guest cluster still needs which belong to others.

@@ -7,7 +7,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"guestclustering.io/operator/api/v1alpha1"
 	"guestclustering.io/operator/controllers/hostref"
@@ -21,6 +23,19 @@ type silent struct{}
 
 func (silent) Open(_ context.Context, target hostagent.Target) (hostagent.Agent, error) {
 	return nil, &hostagent.Error{Class: hostagent.Unreachable, Op: "open", Target: target}
+}
+
+// indexer is a manager that adds its indexes to a fake client.
+type indexer struct {
+	manager.Manager
+	objects *fake.ClientBuilder
+}
+
+func (m indexer) GetFieldIndexer() client.FieldIndexer { return m }
+
+func (m indexer) IndexField(_ context.Context, kind client.Object, field string, values client.IndexerFunc) error {
+	m.objects.WithIndex(kind, field, values)
+	return nil
 }
 
 // Two HostClusters may share a network and, by mistake, a range of MAC addresses.
@@ -43,7 +58,11 @@ func TestAddressesOfOtherHostClusters(t *testing.T) {
 	own.Spec.Members.Count = new(int32(2))
 	own.Spec.Machine.Networks = []v1alpha1.MachineNetwork{{Name: "client"}}
 
-	r := &Reconciler{Resolver: hostref.Resolver{Pool: pool}, Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(elsewhere, own).Build()}
+	objects := fake.NewClientBuilder().WithScheme(scheme).WithObjects(elsewhere, own)
+	if err := hostref.SetupIndexes(t.Context(), indexer{objects: objects}); err != nil {
+		t.Fatal(err)
+	}
+	r := &Reconciler{Resolver: hostref.Resolver{Pool: pool}, Client: objects.Build()}
 	macs, err := r.reserveMACs(t.Context(), own, hosts)
 	if err != nil {
 		t.Fatal(err)

@@ -51,6 +51,7 @@ type Reconciler struct {
 	Shard *shard.Shard
 
 	setups setups
+	rests  rests
 }
 
 // SetupWithManager registers the controller.
@@ -76,6 +77,13 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 
 // Reconcile connects to the hosts of one HostCluster and writes its status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	if left := r.rests.left(req.Name, r.Now()); left > 0 {
+		return ctrl.Result{RequeueAfter: left}, nil
+	}
+	return r.reconcile(ctx, req)
+}
+
+func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	var hc v1alpha1.HostCluster
 	found, err := status.Load(ctx, r.Client, req.NamespacedName, &hc, v1alpha1.FinalizerInUse)
 	if err != nil {
@@ -89,6 +97,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	r.rests.begin(hc.Name, len(users.names), r.Now())
 	if !hc.DeletionTimestamp.IsZero() && len(users.names) == 0 {
 		r.Pool.Remove(hc.Name)
 		return status.Result(0, status.RemoveFinalizer(ctx, r.Client, &hc, v1alpha1.FinalizerInUse))

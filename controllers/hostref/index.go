@@ -43,8 +43,10 @@ func SetupIndexes(ctx context.Context, mgr ctrl.Manager) error {
 			return fmt.Errorf("indexing %T: %w", obj, err)
 		}
 	}
-	if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.GuestCluster{}, fieldMembers, memberNames); err != nil {
-		return fmt.Errorf("indexing guest clusters by their members: %w", err)
+	for field, values := range map[string]client.IndexerFunc{fieldMembers: memberNames, fieldMACs: recordedMACs} {
+		if err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.GuestCluster{}, field, values); err != nil {
+			return fmt.Errorf("indexing guest clusters by their %s: %w", field, err)
+		}
 	}
 	return nil
 }

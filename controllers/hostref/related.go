@@ -9,6 +9,7 @@ import (
 
 	"guestclustering.io/operator/api/v1alpha1"
 	"guestclustering.io/operator/pkg/desired"
+	"guestclustering.io/operator/pkg/hyperv"
 )
 
 // fieldNamed is the index of objects by the objects of their namespace that they name.
@@ -22,6 +23,28 @@ func memberNames(obj client.Object) []string {
 		return desired.MemberNames(gc)
 	}
 	return nil
+}
+
+// fieldMACs is the index of guest clusters by the MAC addresses in their status.
+const fieldMACs = "macs"
+
+func recordedMACs(obj client.Object) []string {
+	var macs []string
+	if gc, ok := obj.(*v1alpha1.GuestCluster); ok {
+		for mac := range desired.UsedMACs([]v1alpha1.GuestCluster{*gc}) {
+			macs = append(macs, mac.String())
+		}
+	}
+	return macs
+}
+
+// IsRecorded reports whether a guest cluster has a MAC address in its status, in any namespace and on any hosts.
+func IsRecorded(ctx context.Context, c client.Reader, mac hyperv.MAC) (bool, error) {
+	var list v1alpha1.GuestClusterList
+	if err := c.List(ctx, &list, client.MatchingFields{fieldMACs: mac.String()}, client.UnsafeDisableDeepCopy); err != nil {
+		return false, fmt.Errorf("listing guest clusters with the MAC address %s: %w", mac, err)
+	}
+	return len(list.Items) > 0, nil
 }
 
 // namedBy returns the SharedDisks in the spec or status of a GuestCluster, or the guest clusters of an AntiAffinityGroup.

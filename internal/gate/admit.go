@@ -2,7 +2,6 @@ package gate
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -98,24 +97,6 @@ func readingOfMaintenance(actor client.Object, s plan.Step) step.Reading {
 		return step.Members
 	}
 	return 0
-}
-
-// touchable returns the guest clusters whose members the steps of an object may touch: a guest cluster itself, or else those of the object's
-// namespace.
-func (g *Gate) touchable(ctx context.Context, r Request) ([]v1alpha1.GuestCluster, error) {
-	if len(r.Steps) == 0 {
-		return nil, nil
-	}
-	if gc, ok := r.Object.(*v1alpha1.GuestCluster); ok {
-		own := *gc
-		own.Status.Maintenance = r.Maintenance
-		return []v1alpha1.GuestCluster{own}, nil
-	}
-	var list v1alpha1.GuestClusterList
-	if err := g.client.List(ctx, &list, client.InNamespace(r.Object.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("listing guest clusters: %w", err)
-	}
-	return list.Items, nil
 }
 
 // check returns the steps that pass the checks, and why the others do not.

@@ -45,10 +45,14 @@ func (d Decision) decision() Decision { return d }
 
 // poll returns how often the hosts of a decision are read, or 0 without hosts.
 func (d Decision) poll() time.Duration {
-	if d.Hosts.Object == nil {
+	switch {
+	case d.Hosts.Object == nil:
 		return 0
+	case d.Hosts.Cluster == nil:
+		return d.Hosts.Object.Spec.PollInterval.Duration
+	default:
+		return d.Hosts.Cluster.PollInterval()
 	}
-	return d.Hosts.Object.Spec.PollInterval.Duration
 }
 
 // Change is a Kubernetes object to create, or to patch if Before is set.

@@ -17,8 +17,6 @@ const (
 	// seconds.
 	guestTimeout = 20 * time.Second
 	guestExtra   = 5 * time.Second
-	// slowest is the longest interval between polls.
-	slowest = 10 * time.Minute
 	// apartAtOnce limits the guests of one host that are read in their own batches at the same time. A host runs eight batches in parallel,
 	// and guests must not take them all.
 	apartAtOnce = 2
@@ -82,23 +80,14 @@ func (po *poller) poll(ctx context.Context) {
 		case <-po.wake:
 			po.round(ctx, po.busy, func(s *subject) (*reading, bool) { return &reading{s: s}, s.due })
 		case <-timer.C():
+			if wait := po.takeTurn(); wait > 0 {
+				timer = po.pool.clock.NewTimer(wait)
+				continue
+			}
 			po.round(ctx, po.busy, func(s *subject) (*reading, bool) { return &reading{s: s, poll: !s.due, busy: po.busyNow()}, true })
 			timer = po.pool.clock.NewTimer(po.interval())
 		}
 	}
-}
-
-// interval returns the shortest interval of the guest clusters.
-func (po *poller) interval() time.Duration {
-	po.pool.mu.Lock()
-	defer po.pool.mu.Unlock()
-	shortest := slowest
-	for _, s := range po.pool.subjects {
-		if every := s.want.PollInterval; s.want.Hosts == po.hosts && every > 0 && every < shortest {
-			shortest = every
-		}
-	}
-	return shortest
 }
 
 func (po *poller) busyNow() map[string]bool {

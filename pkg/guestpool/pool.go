@@ -51,6 +51,8 @@ type Pool struct {
 	sessions map[string]*session
 	// readings counts the readings, so that a slow answer never replaces a newer one.
 	readings int
+	// nextTurn is when the next poll of a large host cluster may start.
+	nextTurn time.Time
 }
 
 // New creates an empty pool. Polling stops with ctx or Close. parse reads the report of a validation. The polling goroutines call changed

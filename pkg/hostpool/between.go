@@ -57,5 +57,5 @@ func (c *Cluster) every(ctx context.Context, interval time.Duration, read func(c
 func (c *Cluster) isWorthReading(interval time.Duration) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.conf.PollInterval > interval && c.trusted && c.facts.clusterOK && c.latest != nil
+	return c.fleet.stretch(c.conf.PollInterval) > interval && c.trusted && c.facts.clusterOK && c.latest != nil
 }

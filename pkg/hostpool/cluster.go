@@ -38,6 +38,7 @@ type Cluster struct {
 	wake   chan struct{}
 	report *reporter
 	paced  pacers
+	fleet  *fleetSize
 
 	mu       sync.Mutex
 	conf     Config
@@ -69,16 +70,17 @@ type Cluster struct {
 	roleLogon hostagent.Logon
 }
 
-func newCluster(ctx context.Context, name string, config Config, c clock.Clock, notify func(Change), report *reporter, macs *macReservations) *Cluster {
+func newCluster(ctx context.Context, name string, config Config, c clock.Clock, notify func(Change), report *reporter, macs *macReservations, fleet *fleetSize) *Cluster {
 	ctx, cancel := context.WithCancel(ctx)
 	cl := &Cluster{
 		name: name, clock: c, notify: notify, stop: cancel, report: report, conf: config, facts: newFacts(config.Offered), wake: make(chan struct{}, 1), arbiter: make(chan struct{}, 1),
 		sessions: newSessions(config.Driver),
 		pending:  map[string]int{}, proposals: map[string]plan.Proposal{}, macs: macs,
-		roleLogon: hostagent.LogonNetwork, watches: map[string]rightsWatch{},
+		roleLogon: hostagent.LogonNetwork, watches: map[string]rightsWatch{}, fleet: fleet,
 	}
 	cl.shares = share.NewLedger(cl.latestWithPools)
 	cl.paced = newPacers(ctx, cl)
+	fleet.add(cl)
 	go cl.poll(ctx)
 	return cl
 }
@@ -156,6 +158,7 @@ func (c *Cluster) HostErrors() map[string]error {
 
 func (c *Cluster) poll(ctx context.Context) {
 	defer func() { _ = c.current().close() }()
+	defer c.fleet.remove(c)
 	for {
 		no := c.nextReading()
 		c.askAll(ctx, no)
@@ -164,7 +167,7 @@ func (c *Cluster) poll(ctx context.Context) {
 			return
 		}
 		c.publish(no)
-		timer := c.clock.NewTimer(c.config().PollInterval)
+		timer := c.clock.NewTimer(c.PollInterval())
 		select {
 		case <-ctx.Done():
 			timer.Stop()
@@ -535,6 +538,7 @@ func (c *Cluster) publish(reading int) {
 	c.latest, c.shown, c.stampsRead = next, c.facts.clusterNo, c.facts.clusterAt
 	firstTry := !triedBefore && c.shown > c.since
 	c.report.published(next, now)
+	c.fleet.set(c, len(next.Folders))
 	change := difference(before, next, c.facts.memory.owners)
 	change.watchers(c.watches, before, next)
 	c.mu.Unlock()

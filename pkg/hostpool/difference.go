@@ -30,7 +30,7 @@ func difference(before, next *hyperv.Snapshot, owners map[string]hyperv.Stamp) C
 	return change
 }
 
-func (c *Change) folders(was, is map[string]folderView) {
+func (c *Change) folders(was, is map[string]*folderView) {
 	for path, view := range is {
 		old, known := was[path]
 		if reflect.DeepEqual(old, view) {
@@ -74,7 +74,7 @@ func believedGone(s *hyperv.Snapshot, key string) bool {
 const lossAfter = 2
 
 // concerns adds the object that owns a folder, if the folder's stamp is readable.
-func (c *Change) concerns(f hyperv.Folder) {
+func (c *Change) concerns(f *hyperv.Folder) {
 	if f.Readable {
 		c.add(f.Stamp)
 	}
@@ -86,13 +86,13 @@ func (c *Change) add(stamp hyperv.Stamp) {
 	}
 }
 
-// folderView is everything in a snapshot that belongs to one folder.
+// folderView is everything in a snapshot that belongs to one folder. Pointers make it quick to compare what was not read again.
 type folderView struct {
-	Folder   hyperv.Folder
-	Machines []hyperv.Machine
-	Groups   []hyperv.Group
+	Folder   *hyperv.Folder
+	Machines []*hyperv.Machine
+	Groups   []*hyperv.Group
 	Rules    []hyperv.AffinityRule
-	Disks    []hyperv.VirtualDisk
+	Disks    []*hyperv.VirtualDisk
 	// AttachedTo are the IDs of the VMs that have a disk from the folder.
 	AttachedTo []string
 	// Settling is how many minutes each VM has been in transition. It wakes the controllers that wait for the VM every minute.
@@ -103,17 +103,15 @@ type folderView struct {
 	Naming []string
 }
 
-func byFolder(s *hyperv.Snapshot) map[string]folderView {
+func byFolder(s *hyperv.Snapshot) map[string]*folderView {
 	folders := indexFolders(s)
-	views := make(map[string]folderView, len(folders.byKey))
+	views := make(map[string]*folderView, len(folders.byKey))
 	for key, f := range folders.byKey {
-		views[key] = folderView{Folder: f, Interrupted: interrupted(s, f), Naming: folders.naming[namedBy(f)]}
+		views[key] = &folderView{Folder: f, Interrupted: interrupted(s, f), Naming: folders.naming[namedBy(f)]}
 	}
 	in := func(idOrPath, location string, change func(*folderView)) {
 		for _, key := range folders.of(idOrPath, location) {
-			view := views[key]
-			change(&view)
-			views[key] = view
+			change(views[key])
 		}
 	}
 	locations := make(map[string]string)
@@ -122,7 +120,7 @@ func byFolder(s *hyperv.Snapshot) map[string]folderView {
 			locations[hyperv.Key(vm.ID)] = vm.Location
 			vm.AssignedBytes = 0
 			in(vm.ID, vm.Location, func(v *folderView) {
-				v.Machines = append(v.Machines, vm)
+				v.Machines = append(v.Machines, &vm)
 				v.Settling = append(v.Settling, int(s.Memory.SettlingFor[hyperv.Key(vm.ID)]/time.Minute))
 			})
 			for _, d := range drives(vm) {
@@ -130,18 +128,20 @@ func byFolder(s *hyperv.Snapshot) map[string]folderView {
 			}
 		}
 	}
-	for _, g := range s.Groups {
+	for i := range s.Groups {
+		g := &s.Groups[i]
 		in(g.VMID, locationOf(g, locations, folders.byKey), func(v *folderView) {
 			v.Groups, v.Rules = append(v.Groups, g), append(v.Rules, s.RulesOf(g.Name)...)
 		})
 	}
-	for _, d := range s.Disks {
+	for i := range s.Disks {
+		d := &s.Disks[i]
 		in(d.Path, d.Path, func(v *folderView) { v.Disks = append(v.Disks, d) })
 	}
 	return views
 }
 
-func interrupted(s *hyperv.Snapshot, f hyperv.Folder) []string {
+func interrupted(s *hyperv.Snapshot, f *hyperv.Folder) []string {
 	var files []string
 	for _, w := range f.Work {
 		if s.Interrupted(w) {
@@ -159,7 +159,7 @@ func drives(vm hyperv.Machine) []hyperv.Drive {
 }
 
 // locationOf returns the folder of a group's VM. If no host shows the VM, the group's name identifies its owner.
-func locationOf(g hyperv.Group, locations map[string]string, folders map[string]hyperv.Folder) string {
+func locationOf(g *hyperv.Group, locations map[string]string, folders map[string]*hyperv.Folder) string {
 	if location, ok := locations[hyperv.Key(g.VMID)]; ok {
 		return location
 	}

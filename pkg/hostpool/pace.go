@@ -15,6 +15,8 @@ const (
 	// unpacedFolders is the number of folders that are read without a pause.
 	unpacedFolders = 32
 	longestPause   = 2 * time.Second
+	// longestRest limits how long a slow reading delays the next one.
+	longestRest = 15 * time.Second
 )
 
 // pause returns the time between the starts of two readings of the same kind.
@@ -26,6 +28,10 @@ func (c *Cluster) pause() time.Duration {
 	}
 	return min(longestPause, pausePerFolder*time.Duration(max(0, len(c.latest.Folders)-unpacedFolders)))
 }
+
+// restAfter returns the shortest pause after a reading that took some time. Without it, hosts or a manager that are too slow for a large host
+// cluster would do nothing but read.
+func restAfter(took time.Duration) time.Duration { return min(longestRest, 4*took) }
 
 // pacer lets callers share one kind of reading. Each caller gets a reading that starts after its call.
 type pacer struct {
@@ -41,6 +47,8 @@ type pacer struct {
 	mu sync.Mutex
 	// last has started, and next has not. Both may be nil.
 	last, next *sharedReading
+	// took is the duration of the reading that ended last.
+	took time.Duration
 }
 
 type sharedReading struct {
@@ -65,7 +73,7 @@ func (p *pacer) take(ctx context.Context) int {
 	r, isOwn := p.join()
 	if isOwn {
 		defer close(r.done)
-		return p.read(ctx)
+		return p.timedRead(ctx)
 	}
 	select {
 	case <-r.done:
@@ -82,6 +90,9 @@ func (p *pacer) join() (r *sharedReading, isOwn bool) {
 	defer p.mu.Unlock()
 	if p.next != nil {
 		return p.next, false
+	}
+	if pause > 0 {
+		pause = max(pause, restAfter(p.took))
 	}
 	r, last := newSharedReading(), p.last
 	if last == nil || pause == 0 || p.clock.Since(last.began) >= pause && (!p.oneAtATime || last.hasEnded()) {
@@ -108,7 +119,16 @@ func (p *pacer) readAfter(ctx context.Context, last *sharedReading, pause time.D
 	p.mu.Lock()
 	r.began, p.last, p.next = p.clock.Now(), r, nil
 	p.mu.Unlock()
-	r.no = p.read(ctx)
+	r.no = p.timedRead(ctx)
+}
+
+func (p *pacer) timedRead(ctx context.Context) int {
+	began := p.clock.Now()
+	no := p.read(ctx)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.took = p.clock.Since(began)
+	return no
 }
 
 // pacers has one pacer for each kind of reading outside the polls.

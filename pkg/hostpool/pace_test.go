@@ -30,7 +30,7 @@ func TestCallersShareReadingsThatStartAfterTheirCalls(t *testing.T) {
 		readings     int64
 	}{
 		"without a pause":   {0, time.Second, 100},
-		"with a pause":      {2 * time.Second, time.Second, 5},
+		"with a pause":      {2 * time.Second, time.Second / 2, 5},
 		"a host that hangs": {2 * time.Second, time.Minute, 5},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -52,6 +52,27 @@ func TestCallersShareReadingsThatStartAfterTheirCalls(t *testing.T) {
 				callers.Wait()
 				if got := started.Load(); got != tc.readings {
 					t.Errorf("%d readings, want %d", got, tc.readings)
+				}
+			})
+		})
+	}
+}
+
+func TestHostsRestAfterASlowReading(t *testing.T) {
+	for name, tc := range map[string]struct{ pause, takes, want time.Duration }{
+		"a quick reading":      {2 * time.Second, time.Second / 10, 2 * time.Second},
+		"a slow one":           {2 * time.Second, time.Second, 4 * time.Second},
+		"a very slow one":      {2 * time.Second, 10 * time.Second, longestRest},
+		"a small host cluster": {0, time.Second, time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				p, _ := countingPacer(t.Context(), tc.pause, tc.takes)
+				p.take(t.Context())
+				first := time.Now()
+				p.take(t.Context())
+				if got := time.Since(first); got != tc.want {
+					t.Errorf("two readings were %s apart, want %s", got, tc.want)
 				}
 			})
 		})

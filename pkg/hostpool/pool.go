@@ -64,6 +64,7 @@ type Pool struct {
 
 	mu       sync.Mutex
 	clusters map[string]*Cluster
+	fleet    fleetSize
 }
 
 // New creates an empty pool. Polling stops when ctx ends. The polling goroutines call notify when a snapshot differs from the previous one,
@@ -72,7 +73,7 @@ func New(ctx context.Context, c clock.Clock, notify func(Change)) *Pool {
 	p := &Pool{clusters: map[string]*Cluster{}}
 	macs := &macReservations{byAdapter: map[string]hyperv.MAC{}}
 	p.start = func(name string, config Config) *Cluster {
-		cluster := newCluster(ctx, name, config, c, notify, newReporter(name, c, p.Log, p.Observer), macs)
+		cluster := newCluster(ctx, name, config, c, notify, newReporter(name, c, p.Log, p.Observer), macs, &p.fleet)
 		if p.ReadsBetweenPolls {
 			cluster.readBetweenPolls(ctx)
 		}

@@ -68,7 +68,7 @@ func DecodeClusterState(pools []string, results hostagent.Results) (Cluster, err
 	c.addGroups(results)
 	c.addVolumes(results)
 	for i, pool := range pools {
-		c.addPool(pool, results, poolCall(i))
+		c.addPool(pool, results, poolCall(i), wholeFolder)
 	}
 	return c, nil
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // addPool adds the stamped folders of a pool, and what cannot be read there. A missing pool is neither seen nor unread.
-func (c *Cluster) addPool(pool string, results hostagent.Results, id string) {
+func (c *Cluster) addPool(pool string, results hostagent.Results, id string, folder func(hostagent.Object) hyperv.Folder) {
 	r := results.ByID(id)
 	if isMissing(pool, r) {
 		return
@@ -80,8 +80,12 @@ func folderOfError(pool string, e hostagent.CallError) string {
 	return ""
 }
 
-func folder(o hostagent.Object) hyperv.Folder {
-	f := hyperv.Folder{Path: o.Text("Path"), StampText: o.Text("Stamp")}
+func folderWithStampText(o hostagent.Object) hyperv.Folder {
+	return hyperv.Folder{Path: o.Text("Path"), StampText: o.Text("Stamp")}
+}
+
+func wholeFolder(o hostagent.Object) hyperv.Folder {
+	f := folderWithStampText(o)
 	if stamp, err := hyperv.ParseStamp(f.StampText); err == nil {
 		f.Stamp, f.Readable = stamp, true
 	}

@@ -24,7 +24,7 @@ func poolCalls(pools []string) []hostagent.Call {
 func HasSameStamps(folders []hyperv.Folder, pools []string, results hostagent.Results) bool {
 	var now Cluster
 	for i, pool := range pools {
-		now.addPool(pool, results, poolCall(i))
+		now.addPool(pool, results, poolCall(i), folderWithStampText)
 	}
 	return maps.Equal(stampsByPath(folders), stampsByPath(now.Folders))
 }

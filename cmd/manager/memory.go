@@ -12,9 +12,16 @@ import (
 	"guestclustering.io/operator/internal/difference"
 )
 
-// limitMemory makes Go collect garbage more often before the container reaches its memory limit, unless GOMEMLIMIT is set. A fifth of the
-// limit stays for what Go does not count, such as the program itself.
+// heapGrowth is by how many percent the heap grows between two collections. Most garbage is the answers of one poll, and Go's default of 100
+// would let a large fleet take a third more memory.
+const heapGrowth = 50
+
+// limitMemory makes Go collect garbage more often, and again more often before the container reaches its memory limit, unless GOGC or
+// GOMEMLIMIT is set. A fifth of the limit stays for what Go does not count, such as the program itself.
 func limitMemory() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(heapGrowth)
+	}
 	if limit, ok := containerLimit(os.DirFS("/sys/fs/cgroup")); ok && os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(limit - limit/5)
 	}

@@ -74,7 +74,7 @@ func buildInRealTime(b *testing.B, f fleet, program string) map[string]float64 {
 	for i := range int(f) {
 		must(b, api.Create(running, f.guestCluster(i)))
 	}
-	r.until(running, "the guest clusters", r.guestClustersAreReady)
+	r.awaitGuestClusters(running)
 	return map[string]float64{
 		"real-s/ready": time.Since(began).Seconds(), "peak-MiB": manager.peakMiB(),
 		"cpu-ms/gc": float64((manager.processorTime() - atStart).Milliseconds()) / float64(f),
@@ -99,10 +99,8 @@ func (r realFleet) createPlatform() {
 	}
 }
 
-// until asks less often in a larger fleet, because its lists take processor time from the manager.
 func (r realFleet) until(running context.Context, what string, ready wait.ConditionWithContextFunc) {
-	interval := time.Second + time.Duration(r.fleet)*10*time.Millisecond
-	if err := wait.PollUntilContextTimeout(running, interval, longestBuild, false, ready); err != nil {
+	if err := wait.PollUntilContextTimeout(running, time.Second, longestBuild, false, ready); err != nil {
 		r.b.Fatalf("waiting for %s: %v; the manager: %v", what, err, context.Cause(running))
 	}
 }
@@ -113,10 +111,18 @@ func (r realFleet) racksAreReady(ctx context.Context) (bool, error) {
 	return !slices.ContainsFunc(list.Items, func(hc v1alpha1.HostCluster) bool { return !isReady(hc.Status.Conditions) }), err
 }
 
-func (r realFleet) guestClustersAreReady(ctx context.Context) (bool, error) {
-	var list v1alpha1.GuestClusterList
-	err := r.api.List(ctx, &list)
-	return !slices.ContainsFunc(list.Items, func(gc v1alpha1.GuestCluster) bool { return !isReady(gc.Status.Conditions) }), err
+// awaitGuestClusters reads one guest cluster at a time, because lists of all would take processor time from the manager.
+func (r realFleet) awaitGuestClusters(running context.Context) {
+	ready := 0
+	r.until(running, "the guest clusters", func(ctx context.Context) (bool, error) {
+		for ; ready < int(r.fleet); ready++ {
+			var gc v1alpha1.GuestCluster
+			if err := r.api.Get(ctx, client.ObjectKey{Namespace: fleetNamespace, Name: guestClusterName(ready)}, &gc); err != nil || !isReady(gc.Status.Conditions) {
+				return false, err
+			}
+		}
+		return true, nil
+	})
 }
 
 // process is a manager that runs.

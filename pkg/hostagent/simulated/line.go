@@ -1,7 +1,6 @@
 package simulated
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -95,27 +94,44 @@ func (l *line) exchange(ctx context.Context, r request, out any) error {
 		return &brokenError{stage: stageOf(err), changes: r.changes, err: withoutURL(err)}
 	}
 	defer resp.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(resp.Body, MaxBytes+1))
+	body := &answerBody{rest: io.LimitedReader{R: resp.Body, N: MaxBytes + 1}}
+	err = decode(resp, body, out)
+	_, _ = io.Copy(io.Discard, body) // body keeps the error
 	switch {
-	case err != nil:
-		return &brokenError{stage: lost, changes: r.changes, err: fmt.Errorf("reading the answer: %w", err)}
-	case len(body) > MaxBytes:
+	case body.err != nil:
+		return &brokenError{stage: lost, changes: r.changes, err: fmt.Errorf("reading the answer: %w", body.err)}
+	case body.rest.N == 0:
 		return &brokenError{stage: unreadable, changes: r.changes, err: fmt.Errorf("the answer is larger than %d MiB", MaxBytes>>20)}
+	case err == nil:
+		return nil
 	}
-	if err := decode(resp, body, out); err != nil {
-		if said, ok := errors.AsType[*hostagent.Error](err); ok {
-			return said
-		}
-		return &brokenError{stage: unreadable, changes: r.changes, err: err}
+	if said, ok := errors.AsType[*hostagent.Error](err); ok {
+		return said
 	}
-	return nil
+	return &brokenError{stage: unreadable, changes: r.changes, err: err}
+}
+
+// answerBody keeps the error of the connection, which a decoder would mix up with a mistake in the answer.
+type answerBody struct {
+	rest io.LimitedReader
+	err  error
+}
+
+func (b *answerBody) Read(p []byte) (int, error) {
+	n, err := b.rest.Read(p)
+	if err != nil && !errors.Is(err, io.EOF) {
+		b.err = err
+	}
+	return n, err
 }
 
 // decode reads an answer into out. If the answer is a failure, it returns the *hostagent.Error.
-func decode(resp *http.Response, body []byte, out any) error {
+func decode(resp *http.Response, body io.Reader, out any) error {
+	dec := json.NewDecoder(body)
+	dec.UseNumber()
 	if resp.StatusCode/100 != 2 {
 		var f Failure
-		if err := json.Unmarshal(body, &f); err != nil || f.Class == "" {
+		if err := dec.Decode(&f); err != nil || f.Class == "" {
 			return fmt.Errorf("the answer is %s without an error class; check that this is the simulator's address", resp.Status)
 		}
 		return f.Err()
@@ -123,8 +139,6 @@ func decode(resp *http.Response, body []byte, out any) error {
 	if out == nil {
 		return nil
 	}
-	dec := json.NewDecoder(bytes.NewReader(body))
-	dec.UseNumber()
 	if err := dec.Decode(out); err != nil {
 		return fmt.Errorf("decoding the answer: %w", err)
 	}

@@ -1,5 +1,6 @@
 // Command bench runs the benchmarks of every package, and merges their results into bench.json: one entry per benchmark, with its
-// package, its iterations and its values by unit. From that file, it prints the budgets and updates docs/performance.md.
+// package, its iterations and its values by unit. It merges those of the budgets into docs/performance.json, too, and from that file
+// prints the budgets and updates docs/performance.md. So a run of one benchmark keeps the published figures of the others.
 package main
 
 import (
@@ -18,7 +19,10 @@ import (
 	"strings"
 )
 
-const output = "bench.json"
+const output, published = "bench.json", "docs/performance.json"
+
+// ofBudgets matches the names of the benchmarks that have budgets.
+const ofBudgets = "(Fleet|Manager|LateStatus|HostFailureInStatus|MemberReading)"
 
 // result is one line of `go test -bench`.
 type result struct {
@@ -44,13 +48,17 @@ func run(only string) error {
 	if err != nil {
 		return err
 	}
+	page, err := load(published)
+	if err != nil {
+		return err
+	}
 	latest, failure := measure(only)
-	all := merge(earlier, latest)
+	all, page := merge(earlier, latest), merge(page, withBudgets(latest))
 	if only == "" {
 		fmt.Print("\n" + waysToHosts(all) + "\n" + hostFailures(all))
 	}
-	fmt.Print("\n" + costTable(all).text() + "\n" + budgetTable(all).text())
-	return errors.Join(failure, save(output, all), writePage("docs", all))
+	fmt.Print("\n" + costTable(page).text() + "\n" + budgetTable(page).text())
+	return errors.Join(failure, save(output, all), save(published, page), writePage("docs", page))
 }
 
 func measure(only string) ([]result, error) {
@@ -61,7 +69,7 @@ func measure(only string) ([]result, error) {
 	case "":
 		only, packages = ".", []string{"./..."}
 	case "budgets":
-		only = "^Benchmark(Fleet|Manager|LateStatus|HostFailureInStatus|MemberReading)$"
+		only = "^Benchmark" + ofBudgets + "$"
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()

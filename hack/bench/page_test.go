@@ -41,6 +41,10 @@ func TestResultsAreKeptBetweenRuns(t *testing.T) {
 	g.Expect(load(file)).To(BeEquivalentTo(small()))
 }
 
+func TestOnlyResultsWithBudgetsArePublished(t *testing.T) {
+	NewWithT(t).Expect(withBudgets(append(small(), result{Name: "HostLoss"}, result{Name: "FleetOfOthers"}))).To(BeEquivalentTo(small()))
+}
+
 func TestThePageChangesOnlyBetweenItsMarkers(t *testing.T) {
 	g, folder := NewWithT(t), t.TempDir()
 	file := filepath.Join(folder, "performance.md")

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"math"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,6 +43,13 @@ func merge(earlier, latest []result) []result {
 		return slices.ContainsFunc(latest, func(l result) bool { return l.Package == e.Package && l.Name == e.Name })
 	})
 	return append(kept, latest...)
+}
+
+var hasBudget = regexp.MustCompile("^" + ofBudgets + "(/|$)")
+
+// withBudgets returns the results that the page on performance shows.
+func withBudgets(results []result) []result {
+	return slices.DeleteFunc(slices.Clone(results), func(r result) bool { return !hasBudget.MatchString(r.Name) })
 }
 
 // measured looks up figures. A figure that was not measured is NaN, and so is everything that is computed from it.

@@ -92,17 +92,11 @@ func (po *poller) follow(ctx context.Context) {
 	}
 }
 
-// roundBetween reads the matching guest clusters, except on hosts that still process earlier questions. Polls do not wait for it.
+// roundBetween reads the matching guest clusters, except in lanes that still process earlier questions. Polls do not wait for it.
 func (po *poller) roundBetween(ctx context.Context, matches func(*subject) bool) {
+	busy := po.busyIn(po.busy, po.busyBetween)
 	po.round(ctx, po.busyBetween, func(s *subject) (*reading, bool) {
-		if s.due || !matches(s) {
-			return nil, false
-		}
-		busy := po.busyNow()
-		for host, rounds := range po.busyBetween {
-			busy[host] = busy[host] || rounds > 0
-		}
-		return &reading{s: s, poll: true, between: true, busy: busy}, true
+		return &reading{s: s, poll: true, between: true, busy: busy}, !s.due && matches(s)
 	})
 }
 

@@ -30,8 +30,19 @@ type poller struct {
 	wake  chan struct{}
 	// lost signals that a member can no longer be reached.
 	lost chan struct{}
-	// busy counts the rounds in progress for each host, and busyBetween those of follow. The pool's lock guards them.
-	busy, busyBetween map[string]int
+	// busy counts the rounds in progress for each lane, and busyBetween those of follow. The pool's lock guards them.
+	busy, busyBetween map[lane]int
+}
+
+// lane is the guests of a host that share a batch. Those without a failover cluster have their own, because they often hang while they are
+// built, and each guest adds to the time limit of a batch. That would delay the news about guest clusters that serve.
+type lane struct {
+	host     string
+	unformed bool
+}
+
+func (s *subject) laneOn(host string) lane {
+	return lane{host: host, unformed: s.want.Forming && s.reportedAt.IsZero()}
 }
 
 // join adds a guest cluster to the poller of its host cluster. The caller holds the lock.
@@ -41,7 +52,7 @@ func (p *Pool) join(s *subject) {
 		ctx, stop := p.until(context.Background())
 		po = &poller{
 			pool: p, hosts: s.want.Hosts, stop: stop, wake: make(chan struct{}, 1), lost: make(chan struct{}, 1),
-			busy: map[string]int{}, busyBetween: map[string]int{},
+			busy: map[lane]int{}, busyBetween: map[lane]int{},
 		}
 		p.pollers[s.want.Hosts] = po
 		p.goes(func() { po.poll(ctx) })
@@ -84,23 +95,29 @@ func (po *poller) poll(ctx context.Context) {
 				timer = po.pool.clock.NewTimer(wait)
 				continue
 			}
-			po.round(ctx, po.busy, func(s *subject) (*reading, bool) { return &reading{s: s, poll: !s.due, busy: po.busyNow()}, true })
+			busy := po.busyIn(po.busy)
+			po.round(ctx, po.busy, func(s *subject) (*reading, bool) { return &reading{s: s, poll: !s.due, busy: busy}, true })
 			timer = po.pool.clock.NewTimer(po.interval())
 		}
 	}
 }
 
-func (po *poller) busyNow() map[string]bool {
-	busy := map[string]bool{}
-	for host, rounds := range po.busy {
-		busy[host] = rounds > 0
+// busyIn returns the lanes that have a round in progress according to one of the counts.
+func (po *poller) busyIn(counts ...map[lane]int) map[lane]bool {
+	po.pool.mu.Lock()
+	defer po.pool.mu.Unlock()
+	busy := map[lane]bool{}
+	for _, count := range counts {
+		for l, rounds := range count {
+			busy[l] = busy[l] || rounds > 0
+		}
 	}
 	return busy
 }
 
 // round starts to read the guest clusters that which selects. It does not wait for the answers, so a slow host does not delay the others.
 // It counts itself in busy until they arrive.
-func (po *poller) round(ctx context.Context, busy map[string]int, which func(*subject) (*reading, bool)) {
+func (po *poller) round(ctx context.Context, busy map[lane]int, which func(*subject) (*reading, bool)) {
 	p := po.pool
 	p.mu.Lock()
 	var asks []*ask
@@ -120,25 +137,26 @@ func (po *poller) round(ctx context.Context, busy map[string]int, which func(*su
 		}
 	}
 	p.takeTurns(asks)
-	for host, together := range byHost(asks) {
-		busy[host]++
+	for l, together := range byLane(asks) {
+		busy[l]++
 		over := func() {
 			p.mu.Lock()
 			defer p.mu.Unlock()
-			busy[host]--
+			busy[l]--
 		}
-		p.goes(func() { p.askHost(ctx, po.hosts, host, together, over) })
+		p.goes(func() { p.askHost(ctx, po.hosts, l.host, together, over) })
 	}
 	p.mu.Unlock()
 	p.notify(changed)
 }
 
-func byHost(asks []*ask) map[string][]*ask {
-	hosts := map[string][]*ask{}
+func byLane(asks []*ask) map[lane][]*ask {
+	lanes := map[lane][]*ask{}
 	for _, a := range asks {
-		hosts[a.host] = append(hosts[a.host], a)
+		l := a.reading.s.laneOn(a.host)
+		lanes[l] = append(lanes[l], a)
 	}
-	return hosts
+	return lanes
 }
 
 func (p *Pool) notify(changed []string) {
@@ -168,11 +186,11 @@ func (p *Pool) askHost(ctx context.Context, hosts Hosts, host string, asks []*as
 	p.abandon(asks)
 }
 
-// askNow reads guests of one host in one batch, those that are being built in a second, and some in their own. It asks the domain afterwards, because the guest
-// that asks it is also in that batch.
+// askNow reads the guests of a lane in one batch, and some in their own. It asks the domain afterwards, because the guest that asks it is also
+// in that batch.
 func (p *Pool) askNow(ctx context.Context, hosts Hosts, host string, asks []*ask, over func()) {
 	defer p.abandon(asks)
-	var together, unformed, alone, domain []*ask
+	var together, alone, domain []*ask
 	p.mu.Lock()
 	for _, a := range asks {
 		switch {
@@ -180,8 +198,6 @@ func (p *Pool) askNow(ctx context.Context, hosts Hosts, host string, asks []*ask
 			domain = append(domain, a)
 		case a.apart():
 			alone = append(alone, a)
-		case a.reading.s.want.Forming && a.reading.s.reportedAt.IsZero():
-			unformed = append(unformed, a)
 		default:
 			together = append(together, a)
 		}
@@ -189,8 +205,7 @@ func (p *Pool) askNow(ctx context.Context, hosts Hosts, host string, asks []*ask
 	p.mu.Unlock()
 	var wait sync.WaitGroup
 	wait.Go(func() { p.askApart(ctx, hosts, alone) })
-	// Each guest adds to the time limit of a batch, so guests without a failover cluster would delay the news that one hangs.
-	retry := slices.Concat(p.askTogether(ctx, hosts, host, together), p.askTogether(ctx, hosts, host, unformed))
+	retry := p.askTogether(ctx, hosts, host, together)
 	over()
 	p.askApart(ctx, hosts, append(retry, p.stillOpen(domain)...))
 	wait.Wait()
@@ -301,7 +316,7 @@ func (p *Pool) send(ctx context.Context, hosts Hosts, host string, asks []*ask) 
 	if len(asks) == 1 && asks[0].network() != nil {
 		return []answer{p.sendOver(ctx, asks[0])}, nil
 	}
-	calls, err := wrapAll(asks)
+	calls, batches, err := wrapAll(asks)
 	if err != nil {
 		return nil, err
 	}
@@ -315,7 +330,7 @@ func (p *Pool) send(ctx context.Context, hosts Hosts, host string, asks []*ask) 
 	if err != nil {
 		return nil, err
 	}
-	return unwrapAll(asks, results), nil
+	return unwrapAll(batches, results), nil
 }
 
 // sendOver sends a request to a guest over the network.
@@ -326,25 +341,27 @@ func (p *Pool) sendOver(ctx context.Context, a *ask) answer {
 	return answer{results, err}
 }
 
-func wrapAll(asks []*ask) ([]hostagent.Call, error) {
-	calls := make([]hostagent.Call, len(asks))
+// wrapAll returns the call for the host and the batch for the guest of each request.
+func wrapAll(asks []*ask) ([]hostagent.Call, []hostagent.Batch, error) {
+	calls, batches := make([]hostagent.Call, len(asks)), make([]hostagent.Batch, len(asks))
 	for i, a := range asks {
-		call, err := direct.Wrap(strconv.Itoa(i), a.as.direct, a.batch())
+		batches[i] = a.batch()
+		call, err := direct.Wrap(strconv.Itoa(i), a.as.direct, batches[i])
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		call = direct.InGeneration(call, a.as.generation)
 		if calls[i] = call; a.patient {
 			calls[i] = call.With(hostagent.TakesLong)
 		}
 	}
-	return calls, nil
+	return calls, batches, nil
 }
 
-func unwrapAll(asks []*ask, results hostagent.Results) []answer {
-	answers := make([]answer, len(asks))
-	for i, a := range asks {
-		answers[i].results, answers[i].err = direct.Unwrap(a.batch(), results.ByID(strconv.Itoa(i)))
+func unwrapAll(batches []hostagent.Batch, results hostagent.Results) []answer {
+	answers := make([]answer, len(batches))
+	for i, b := range batches {
+		answers[i].results, answers[i].err = direct.Unwrap(b, results.ByID(strconv.Itoa(i)))
 	}
 	return answers
 }

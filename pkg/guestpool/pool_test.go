@@ -414,6 +414,26 @@ func TestPollSkipsABusyHost(t *testing.T) {
 	})
 }
 
+func TestMembersThatHangWhileTheyAreBuiltDoNotDelayAFailoverCluster(t *testing.T) {
+	bubble(t, func(t *testing.T, b *bench) {
+		b.sql()
+		b.form("a", "b")
+		b.set("sql", false, "a", "b")
+		ids := []string{"c", "d", "e", "f"}
+		for _, id := range ids {
+			b.up(id, "NEW-"+strings.ToUpper(id), "hv01")
+		}
+		b.set("new", true, ids...)
+		b.with(func() { b.guests["c"].hangs = true })
+		b.batches()
+		for i := range 3 {
+			if got := b.poll(); !slices.ContainsFunc(got, func(batch string) bool { return strings.Contains(batch, "SQL-A(") }) {
+				t.Errorf("poll %d does not ask the failover cluster: %q", i, got)
+			}
+		}
+	})
+}
+
 func TestSlowHostDoesNotDelayOthers(t *testing.T) {
 	bubble(t, func(_ *testing.T, b *bench) {
 		b.sql()

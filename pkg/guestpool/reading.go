@@ -39,8 +39,8 @@ type reading struct {
 	othersDiffer, namesDiffer bool
 	// confirms reports whether a step that cannot be undone depends on the answer about the failover cluster.
 	confirms bool
-	// busy are the hosts that still process the questions of an earlier poll.
-	busy map[string]bool
+	// busy are the lanes that still process the questions of an earlier poll.
+	busy map[lane]bool
 	asks []*ask
 	// asked are the members that got a question about the failover cluster. reported is whether one has answered it, and waiting whether
 	// an answer is pending. deferred is whether a member waits for a domain account that is being tried elsewhere.
@@ -217,7 +217,7 @@ func (p *Pool) newAsk(r *reading, want Member) *ask {
 
 // skips reports whether a poll leaves a member alone.
 func (r *reading) skips(m *member) bool {
-	return r.poll && (m.quiet > 0 || m.asking != nil || r.busy[m.host]) || r.leavesToPoll(m)
+	return r.poll && (m.quiet > 0 || m.asking != nil || r.busy[r.s.laneOn(m.host)]) || r.leavesToPoll(m)
 }
 
 // showsWait reports whether the wait for an account replaces the last answer of a member: if the member has just changed, or if all that is
@@ -347,7 +347,7 @@ func (p *Pool) noReporterLeft(r *reading) {
 // earlier poll.
 func (r *reading) expectsAnswer() bool {
 	for _, m := range r.s.members {
-		if r.busy[m.host] || r.leavesToPoll(m) || r.poll && m.asking != nil && m.asking.cluster && !m.asking.patient && m.asking.reading.no < r.no {
+		if r.busy[r.s.laneOn(m.host)] || r.leavesToPoll(m) || r.poll && m.asking != nil && m.asking.cluster && !m.asking.patient && m.asking.reading.no < r.no {
 			return true
 		}
 	}

@@ -69,8 +69,8 @@ func (p *Pool) askAll(ctx context.Context, key string, hosts Hosts, asks []*ask)
 	within, cancel := p.until(ctx)
 	defer cancel()
 	var wait sync.WaitGroup
-	for host, together := range byHost(asks) {
-		wait.Go(func() { p.askHost(within, hosts, host, together, func() {}) })
+	for l, together := range byLane(asks) {
+		wait.Go(func() { p.askHost(within, hosts, l.host, together, func() {}) })
 	}
 	wait.Wait()
 	if ctx.Err() != nil {
@@ -249,7 +249,7 @@ func (e *delivery) run(ctx context.Context) (hostagent.Results, error) {
 	call = direct.InGeneration(call, e.as.generation)
 	// If the session fails, do not open another one for the reading.
 	outer := hostagent.Batch{Target: hostagent.Target{Host: e.host}, OnError: hostagent.Stop, Calls: []hostagent.Call{call}}
-	reading, err := wrapAll(e.along)
+	reading, batches, err := wrapAll(e.along)
 	if err != nil {
 		return nil, err
 	}
@@ -260,7 +260,7 @@ func (e *delivery) run(ctx context.Context) (hostagent.Results, error) {
 	}
 	results, err := direct.Unwrap(e.batch, outerResults.ByID(id))
 	if err == nil {
-		e.answers = unwrapAll(e.along, outerResults)
+		e.answers = unwrapAll(batches, outerResults)
 	}
 	return results, err
 }

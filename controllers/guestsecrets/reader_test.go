@@ -2,6 +2,7 @@ package guestsecrets
 
 import (
 	"context"
+	"strconv"
 	"testing"
 	"time"
 
@@ -82,5 +83,21 @@ func TestGuestClustersShareTheReadingOfASecret(t *testing.T) {
 			t.Errorf("round %d took %d reads, want %d", i, reader.reads, wantReads)
 		}
 		now = now.Add(secretAge)
+	}
+}
+
+func TestALargeFleetUsesASecretLonger(t *testing.T) {
+	var recent recentSecrets
+	for i := range 1000 {
+		recent.editedAt(&v1alpha1.GuestCluster{ObjectMeta: metav1.ObjectMeta{Name: strconv.Itoa(i)}})
+	}
+	key, began := client.ObjectKey{Name: "corp"}, time.Unix(0, 0)
+	_, request := recent.find(key, 0, began)
+	recent.keep(key, recentSecret{&corev1.Secret{}, request, began})
+	if secret, _ := recent.find(key, 0, began.Add(9*time.Second)); secret == nil {
+		t.Error("the Secret is read again after 9 s")
+	}
+	if secret, _ := recent.find(key, 0, began.Add(10*time.Second)); secret != nil {
+		t.Error("the Secret is still used after 10 s")
 	}
 }

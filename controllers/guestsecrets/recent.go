@@ -14,8 +14,11 @@ import (
 )
 
 // secretAge is how long a Secret that was read is used again. Several reconciles often follow each other within a second, and many guest
-// clusters use the same accounts.
-const secretAge = time.Second
+// clusters use the same accounts. In a large fleet, reconciles are further apart, and the age is agePerGuestCluster for each of them.
+const (
+	secretAge          = time.Second
+	agePerGuestCluster = 10 * time.Millisecond
+)
 
 // recentSecrets has the Secrets that were just read. An edit of a spec reads its Secrets again, because its author may have changed both.
 type recentSecrets struct {
@@ -64,7 +67,8 @@ func (r *recentSecrets) forget(guestCluster string) {
 func (r *recentSecrets) find(key client.ObjectKey, editedAt int, now time.Time) (secret *corev1.Secret, request int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	maps.DeleteFunc(r.secrets, func(_ client.ObjectKey, s recentSecret) bool { return now.Sub(s.at) >= secretAge })
+	age := max(secretAge, agePerGuestCluster*time.Duration(len(r.specs)))
+	maps.DeleteFunc(r.secrets, func(_ client.ObjectKey, s recentSecret) bool { return now.Sub(s.at) >= age })
 	if s := r.secrets[key]; s.request > editedAt {
 		return s.secret, 0
 	}

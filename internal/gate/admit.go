@@ -73,20 +73,27 @@ func (e *Entrance) Admit(ctx context.Context, r Request) (Answer, error) {
 	allowed = slices.DeleteFunc(allowed, func(a admitted) bool {
 		return !slices.ContainsFunc(due, func(s plan.Step) bool { return s.Key == a.Key })
 	})
-	var needs step.Reading
-	for _, s := range allowed {
-		needs |= s.Needs | readingOfMaintenance(r.Object, s.Step)
-	}
-	if len(allowed) > 0 && !r.Hosts.Cluster.HasFreshStamps() {
-		needs |= step.Stamps
-	}
-	if !r.Read.Has(needs) {
+	if needs := e.needs(r, allowed); !r.Read.Has(needs) {
 		// The stamps would otherwise age during the other readings.
 		return Answer{Needs: needs | r.Read | step.Stamps, After: backOff.RetryAfter}, nil
 	}
 	answer := e.reserve(r, allowed, held)
 	answer.After = status.Soonest(answer.After, backOff.RetryAfter)
 	return answer, nil
+}
+
+// needs returns the readings that must precede steps. There are none while all of them wait for a place: the readings would be old by then.
+func (e *Entrance) needs(r Request, allowed []admitted) (needs step.Reading) {
+	if !slices.ContainsFunc(allowed, func(a admitted) bool { return !e.turns.lacksPlace(a.resources) }) {
+		return 0
+	}
+	for _, s := range allowed {
+		needs |= s.Needs | readingOfMaintenance(r.Object, s.Step)
+	}
+	if !r.Hosts.Cluster.HasFreshStamps() {
+		needs |= step.Stamps
+	}
+	return needs
 }
 
 // readingOfMaintenance returns the reading that shows whether others have begun to patch a failover cluster since the last poll, if clients would

@@ -10,12 +10,14 @@ package gate
 
 import (
 	"context"
+	"fmt"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
@@ -81,7 +83,7 @@ type Entrance struct {
 	*Gate
 	backOff *execute.Executor
 
-	queue   workqueue.TypedInterface[reconcile.Request]
+	queue   priorityqueue.PriorityQueue[reconcile.Request]
 	objects map[client.ObjectKey]*state
 }
 
@@ -95,7 +97,10 @@ func (e *Entrance) Source() source.Source {
 	return source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		e.mu.Lock()
 		defer e.mu.Unlock()
-		e.queue = queue
+		var ok bool
+		if e.queue, ok = queue.(priorityqueue.PriorityQueue[reconcile.Request]); !ok {
+			return fmt.Errorf("the controller's queue is a %T, which has no priorities", queue)
+		}
 		return nil
 	})
 }
@@ -113,15 +118,28 @@ type state struct {
 	reading, read *reading
 }
 
+// UsualPriority is that of a reconcile in its controller's queue.
+const UsualPriority = 0
+
+// priority lets an object with a new reading pass the others. Behind a thousand of them, its reading would be too old every time.
+func (s *state) priority() int {
+	if s.read != nil {
+		return UsualPriority + 1
+	}
+	return UsualPriority
+}
+
 // stateOf returns the state of an object. The caller holds the lock.
 func (e *Entrance) stateOf(obj client.Object) *state {
 	key := client.ObjectKeyFromObject(obj)
 	if e.objects[key] == nil {
-		e.objects[key] = &state{uid: obj.GetUID(), wake: func() {
+		s := &state{uid: obj.GetUID()}
+		s.wake = func() {
 			if e.queue != nil {
-				e.queue.Add(reconcile.Request{NamespacedName: key})
+				e.queue.AddWithOpts(priorityqueue.AddOpts{Priority: new(s.priority())}, reconcile.Request{NamespacedName: key})
 			}
-		}}
+		}
+		e.objects[key] = s
 	}
 	return e.objects[key]
 }

@@ -73,6 +73,11 @@ func (t *turns) take(resources []resource) (lacking resource, ok bool) {
 	return resource{}, true
 }
 
+// lacksPlace reports whether a step would have to wait for a place on its host.
+func (t *turns) lacksPlace(resources []resource) bool {
+	return slices.ContainsFunc(resources, func(r resource) bool { return r.isPlace() && t.taken[r] >= r.limit })
+}
+
 // release returns resources.
 func (t *turns) release(resources []resource) {
 	for _, r := range resources {

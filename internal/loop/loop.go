@@ -47,7 +47,10 @@ type Loop[O client.Object, I any, D Decided] struct {
 
 // Reconcile makes one decision about an object, and carries it out.
 func (l *Loop[O, I, D]) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
-	return status.Result(l.reconcile(ctx, req.NamespacedName))
+	result, err := status.Result(l.reconcile(ctx, req.NamespacedName))
+	// A later reconcile would otherwise inherit the priority of this one.
+	result.Priority = new(gate.UsualPriority)
+	return result, err
 }
 
 func (l *Loop[O, I, D]) reconcile(ctx context.Context, key client.ObjectKey) (after time.Duration, err error) {

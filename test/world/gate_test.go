@@ -358,6 +358,16 @@ func TestGateLimitsTheStepsOnAHost(t *testing.T) {
 		b.Expect(b.verdict(here)).To(Equal("WaitingForHost: waiting until the host has finished other work"))
 		b.Expect(b.verdict(elsewhere)).To(Equal(passes))
 
+		readingsFor := func(p proposal) step.Reading {
+			p.step.Needs = step.Drives
+			answer, err := b.entrance.Admit(b.Context(), gate.Request{Object: p.actor, Hosts: b.hosts(), Steps: []plan.Step{p.step}})
+			b.Expect(err).NotTo(HaveOccurred())
+			b.Expect(answer.Round).To(BeNil())
+			return answer.Needs
+		}
+		b.Expect(readingsFor(here)).To(BeZero(), "a step that waits for a place needs no readings yet")
+		b.Expect(readingsFor(elsewhere).Has(step.Drives)).To(BeTrue())
+
 		b.Expect(b.Hosts.RemoveFault(hang)).To(Succeed())
 		for _, rule := range rules {
 			b.Expect(b.ends(rule)).To(HaveLen(1))

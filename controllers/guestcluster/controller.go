@@ -85,6 +85,10 @@ func (r *Reconciler) wire() {
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	r.wired.Do(r.wire)
 	kind := shard.Kind{Object: &v1alpha1.GuestCluster{}, HostCluster: hostref.NameOf, Forget: r.loop.Drop}
+	options := r.Hub.Options(16)
+	if options.NewQueue == nil {
+		options.NewQueue = orderedQueues(mgr.GetCache())
+	}
 	return ctrl.NewControllerManagedBy(mgr).
 		For(&v1alpha1.GuestCluster{}, builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, requested, protection.Changed))).
 		Watches(&v1alpha1.SharedDisk{}, handler.EnqueueRequestsFromMapFunc(r.usersOf)).
@@ -93,7 +97,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 		Watches(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(hostref.InNamespace(r.Client, &v1alpha1.GuestClusterList{})), builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.Hub.Source(r.changed)).
 		WatchesRawSource(r.loop.Gate.Source()).
-		WithOptions(r.Hub.Options(16)).
+		WithOptions(options).
 		Complete(r.Shard.Reconciler(kind, r.Metrics.Reconciler("guestcluster", r)))
 }
 

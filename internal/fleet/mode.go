@@ -23,6 +23,9 @@ const (
 	modeGivenUp  = "GivenUp"
 )
 
+// IsNew reports whether a guest cluster is meant to run, and has never served.
+func IsNew(gc *v1alpha1.GuestCluster) bool { return modeOf(gc) == modeNew }
+
 func modeOf(gc *v1alpha1.GuestCluster) string {
 	switch s := &gc.Status; {
 	case isBeingDeleted(gc):

@@ -38,6 +38,8 @@ type virtualFleet struct {
 	registry *prometheus.Registry
 	// batches and calls count what reaches the hosts, and writes what changes an object.
 	batches, calls, writes atomic.Int64
+	// writeDelay is the duration of each of the manager's writes.
+	writeDelay atomic.Int64
 	// traffic is nil unless it is being measured.
 	traffic atomic.Pointer[traffic]
 	// mu guards statusWrites. Both maps count by the name of a GuestCluster.
@@ -97,6 +99,7 @@ func (v *virtualFleet) startManager(api *kube.API) {
 func (v *virtualFleet) sendToAPI(_ context.Context, r kube.Request, send func() error) (err error) {
 	if r.Verb != "get" && r.Verb != "list" {
 		v.writes.Add(1)
+		v.pass(time.Duration(v.writeDelay.Load()))
 	}
 	outsideManager("api", func() { err = send() })
 	if err == nil && r.Kind == "GuestCluster" && r.Subresource == "status" {

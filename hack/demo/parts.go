@@ -121,7 +121,8 @@ func (p *parts) startWorld(ctx context.Context, speed string) error {
 func (p *parts) startManager(ctx context.Context) error {
 	var err error
 	p.manager, err = start(ctx, filepath.Join(p.dir, "manager.log"), []string{"KUBECONFIG=" + p.control.Kubeconfig},
-		"bin/manager", "--operator-namespace", operatorNamespace, "--guest-start-delay", startDelay, "--metrics-bind-address", "0", "--health-probe-bind-address", "0")
+		"bin/manager", "--operator-namespace", operatorNamespace, "--guest-start-delay", startDelay, "--health-probe-bind-address", "0",
+		"--metrics-bind-address", cmp.Or(os.Getenv("DEMO_METRICS"), "0"))
 	return err
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -127,7 +128,7 @@ func (p *parts) startManager(ctx context.Context) error {
 }
 
 func (p *parts) stop() error {
-	errs := []error{p.manager.stop(), p.sim.stop()}
+	errs := []error{p.sim.crash(), p.manager.stop(), p.sim.stop()}
 	if p.control != nil {
 		errs = append(errs, p.control.Stop())
 	}
@@ -185,6 +186,19 @@ func (pr *process) alive() error {
 		return fmt.Errorf("%s has ended (%s); see %s", pr.cmd.Path, pr.cmd.ProcessState, pr.log.Name())
 	}
 	return nil
+}
+
+// crash returns an error if the process has ended with a failure. It has the last entry of the log, and what follows it, such as a panic.
+func (pr *process) crash() error {
+	if pr == nil || !pr.ended() || pr.cmd.ProcessState.Success() {
+		return nil
+	}
+	const shownBytes = 8000
+	log, err := os.ReadFile(pr.log.Name())
+	if i := bytes.LastIndex(log, []byte("\ntime=")); i >= 0 {
+		log = log[i+1:]
+	}
+	return errors.Join(fmt.Errorf("%w\n%s", pr.alive(), log[:min(len(log), shownBytes)]), err)
 }
 
 // kill ends the process immediately, like a crash.

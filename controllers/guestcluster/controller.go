@@ -86,6 +86,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	r.wired.Do(r.wire)
 	kind := shard.Kind{Object: &v1alpha1.GuestCluster{}, HostCluster: hostref.NameOf, Forget: r.loop.Drop}
 	options := r.Hub.Options(16)
+	// The hub sets a queue if it has its own clock, which a queue with priorities cannot use.
 	if options.NewQueue == nil {
 		options.NewQueue = orderedQueues(mgr.GetCache())
 	}

@@ -35,7 +35,8 @@ var (
 // longestValue is the maximum length of a request in a status, as in the schema.
 const longestValue = 512
 
-// In returns the request of this kind that counts in a guest cluster, or "".
+// In returns the request of this kind that counts in a guest cluster, or "". The latest one still counts after its final answer, so an act must
+// check that it has not carried it out yet.
 func (k Kind) In(gc *v1alpha1.GuestCluster) string {
 	value := k.written(gc)
 	if value != k.current(&gc.Status) && k.isSpent(&gc.Status, value) {
@@ -49,7 +50,7 @@ func (k Kind) Answer(value string, state v1alpha1.RequestState, message string) 
 	return v1alpha1.RequestStatus{Name: k.Annotation, Value: value, State: state, Message: message}
 }
 
-// Last returns the recorded answer to the annotation of this kind. It is zero if there is none.
+// Last returns the recorded answer to the annotation of this kind. It is zero if there is none, as after the annotation was removed.
 func (k Kind) Last(s *v1alpha1.GuestClusterStatus) v1alpha1.RequestStatus {
 	return find(s.Requests, k.Annotation)
 }

@@ -66,7 +66,7 @@ const (
 	PrepareDisks Kind = "PrepareDisks"
 	// SetUpMember changes settings of Windows, such as addresses and administrators.
 	SetUpMember Kind = "SetUpMember"
-	// RestartMember restarts Windows.
+	// RestartMember restarts Windows from inside, during a set-up. A rolling restart uses StopMachine instead.
 	RestartMember Kind = "RestartMember"
 	// JoinDomain joins a member to its domain.
 	JoinDomain Kind = "JoinDomain"

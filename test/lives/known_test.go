@@ -1,6 +1,4 @@
 package lives_test
 
 // known has the kinds of findings that are not fixed yet, as regular expressions, each with its cause. They fail no test.
-var known = map[string]string{
-	`a wait hides a quarantine`: "the operator does not evict a quarantined node, and the status does not ask users to clear the quarantine",
-}
+var known = map[string]string{}

@@ -219,11 +219,11 @@ func (p *planner) isPinned(m Member, c *guest.Cluster) bool {
 func (p *planner) evict(c *guest.Cluster, n guest.Node, m, actor Member) {
 	isEmpty := !n.Draining && len(groupsOn(n, c)) == 0
 	switch {
-	case n.State != guest.NodeUp && n.State != guest.NodePaused && n.State != guest.NodeDown:
+	case n.State != guest.NodeUp && n.State != guest.NodePaused && !isOut(n):
 		p.wait(v1alpha1.ReasonEvicting, "%s leaves failover cluster %s once its node is either up or down", m.Name, c.Name)
-	case n.State != guest.NodeDown && isEmpty && !p.vacated(m):
+	case !isOut(n) && isEmpty && !p.vacated(m):
 		// vacated has planned what is next.
-	case n.State == guest.NodeDown, isEmpty:
+	case isOut(n), isEmpty:
 		p.asFormer(plan.Step{
 			Key: "evict/" + m.Name, Reason: v1alpha1.ReasonEvicting, Describe: "evict " + m.Name + " from failover cluster " + c.Name,
 			Batch: inGuest(actor.VMID, cmdlet.EvictNode("evict", m.Name)),
@@ -233,6 +233,9 @@ func (p *planner) evict(c *guest.Cluster, n guest.Node, m, actor Member) {
 		p.wait(v1alpha1.ReasonDraining, "the roles of %s are moving to other nodes", m.Name)
 	}
 }
+
+// isOut reports whether the cluster has taken everything from a node, and lets it be evicted. A node in quarantine is down, and may not rejoin.
+func isOut(n guest.Node) bool { return n.State == guest.NodeDown || n.State == guest.NodeQuarantined }
 
 // drain returns the step that moves the roles off a leaving member, without its batch.
 func drain(m Member, impact step.Impact) plan.Step {
@@ -274,12 +277,12 @@ func (p *planner) vacated(m Member) bool {
 // nextToLeave returns a node that is down first, then one that is paused, then any other; of several, the last member.
 func (p *planner) nextToLeave(c *guest.Cluster) (guest.Node, Member, bool) {
 	for _, match := range []func(guest.Node) bool{
-		func(n guest.Node) bool { return n.State == guest.NodeDown },
+		isOut,
 		func(n guest.Node) bool { return n.State == guest.NodePaused },
 		func(guest.Node) bool { return true },
 	} {
 		for _, m := range slices.Backward(p.want.Members) {
-			if n, in := p.nodeOf(m, c); m.Leaving && in && match(n) && (!m.Held || n.State == guest.NodeDown) {
+			if n, in := p.nodeOf(m, c); m.Leaving && in && match(n) && (!m.Held || isOut(n)) {
 				return n, m, true
 			}
 		}

@@ -108,7 +108,7 @@ func (p *planner) replaceNode(n guest.Node, m, actor Member, c *guest.Cluster) {
 	switch {
 	case n.TakesPart() && !n.Draining && p.drainsNode(n, m, actor, c):
 	case !m.Fenced:
-	case n.State != guest.NodeDown && n.State != guest.NodeQuarantined:
+	case !isOut(n):
 		p.wait(v1alpha1.ReasonEvicting, "the operator evicts %s once failover cluster %s reports it as down", m.Name, c.Name)
 	default:
 		p.asFormer(plan.Step{

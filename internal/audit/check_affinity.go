@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/internal/discovery"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/hyperv"
 )
 
@@ -59,7 +60,7 @@ func (in *inspection) crowdedClassNames(classes []string, members []discovery.Me
 }
 
 func (s subject) rolesWith(class string) []hyperv.Group {
-	return those(s.hosts.Groups, func(g hyperv.Group) bool { return containsFold(g.ClassNames, class) })
+	return those(s.hosts.Groups, func(g hyperv.Group) bool { return spelling.ContainsFold(g.ClassNames, class) })
 }
 
 // isCrowded reports whether more VMs have a class name than there are hosts, and some of them are certainly not members.
@@ -70,12 +71,14 @@ func (s subject) isCrowded(class string) bool {
 
 // among returns the members that the rule names.
 func (r rule) among(members []discovery.Member) []discovery.Member {
-	return those(members, func(m discovery.Member) bool { return m.Role != nil && containsFold(r.groups, m.Role.Name) })
+	return those(members, func(m discovery.Member) bool { return m.Role != nil && spelling.ContainsFold(r.groups, m.Role.Name) })
 }
 
 // without returns the members that lack a class name.
 func without(class string, members []discovery.Member) []discovery.Member {
-	return those(members, func(m discovery.Member) bool { return m.Role == nil || !containsFold(m.Role.ClassNames, class) })
+	return those(members, func(m discovery.Member) bool {
+		return m.Role == nil || !spelling.ContainsFold(m.Role.ClassNames, class)
+	})
 }
 
 // bestClassName returns a class name that some members have and that can keep them apart, or else a new one.

@@ -5,6 +5,7 @@ import (
 
 	"guestclustering.io/operator/internal/backup"
 	"guestclustering.io/operator/internal/discovery"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/guest"
 	"guestclustering.io/operator/pkg/hyperv"
 )
@@ -75,7 +76,7 @@ func (in *inspection) collectionsFolder() {
 func foldersOfSets(files []discovery.File) []string {
 	var folders []string
 	for _, f := range files {
-		if folder := hyperv.DirName(f.Path); backup.NeedsRights(f.Path) && !containsFold(folders, folder) {
+		if folder := hyperv.DirName(f.Path); backup.NeedsRights(f.Path) && !spelling.ContainsFold(folders, folder) {
 			folders = append(folders, folder)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"guestclustering.io/operator/internal/discovery"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/guest"
 	"guestclustering.io/operator/pkg/hyperv"
 )
@@ -62,7 +63,7 @@ func switches(in *inspection) {
 	usedOn := map[string]string{}
 	for _, m := range in.withAdapters() {
 		for _, a := range connected(m) {
-			if !containsFold(used, a.SwitchName) {
+			if !spelling.ContainsFold(used, a.SwitchName) {
 				used, usedOn[a.SwitchName] = append(used, a.SwitchName), m.VM.HostName
 			}
 		}
@@ -75,7 +76,7 @@ func switches(in *inspection) {
 		return known
 	})
 	for _, name := range used {
-		if found := those(hosts, func(h hyperv.Host) bool { return !containsFold(h.Switches, name) }); len(found) > 0 {
+		if found := those(hosts, func(h hyperv.Host) bool { return !spelling.ContainsFold(h.Switches, name) }); len(found) > 0 {
 			in.find(missingSwitch(name, usedOn[name], found))
 		}
 	}

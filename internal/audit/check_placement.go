@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/internal/discovery"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/survival"
 	"guestclustering.io/operator/pkg/hyperv"
 )
@@ -145,9 +146,7 @@ func move(m discovery.Member, host string) Step {
 
 func canTake(h hyperv.Host, m discovery.Member) bool {
 	return h.State == hyperv.HostUp && h.Answered &&
-		!slices.ContainsFunc(m.VM.Adapters, func(a hyperv.Adapter) bool { return a.SwitchName != "" && !containsFold(h.Switches, a.SwitchName) })
-}
-
-func containsFold(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(n string) bool { return strings.EqualFold(n, name) })
+		!slices.ContainsFunc(m.VM.Adapters, func(a hyperv.Adapter) bool {
+			return a.SwitchName != "" && !spelling.ContainsFold(h.Switches, a.SwitchName)
+		})
 }

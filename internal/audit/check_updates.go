@@ -8,6 +8,7 @@ import (
 
 	"guestclustering.io/operator/internal/discovery"
 	"guestclustering.io/operator/internal/health"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/guest"
 	"guestclustering.io/operator/pkg/guest/cmdlet"
 	"guestclustering.io/operator/pkg/hyperv"
@@ -143,7 +144,7 @@ func (in *inspection) sqlBuilds(c *guest.Cluster, i instance) []installed {
 	}
 	var builds []installed
 	owners = each(owners, hyperv.ComputerName)
-	for _, m := range those(in.answering(), func(m discovery.Member) bool { return containsFold(owners, m.ComputerName) }) {
+	for _, m := range those(in.answering(), func(m discovery.Member) bool { return spelling.ContainsFold(owners, m.ComputerName) }) {
 		switch build, known := need(in, in.details.of(m).windows.sqlBuilds[i.name], "the build of SQL Server "+i.name+" in "+m.Name()); {
 		case !known:
 		case build == "":

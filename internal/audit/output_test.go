@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	. "github.com/onsi/gomega"
 
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/test/handbuilt"
 )
 
@@ -53,7 +54,9 @@ func TestNamesGiveATerminalNoOrders(t *testing.T) {
 
 func TestJSONHasTheDocumentedShape(t *testing.T) {
 	audit := situation{shape: func(s *shape) { s.Members[1].CheckpointType = "Standard" }, hostsOnly: true}.audit(t)
-	audit.Checks = those(audit.Checks, func(c Check) bool { return containsFold([]string{"switches", "witness", "checkpoint-type"}, c.ID) })
+	audit.Checks = those(audit.Checks, func(c Check) bool {
+		return spelling.ContainsFold([]string{"switches", "witness", "checkpoint-type"}, c.ID)
+	})
 	got, err := json.Marshal(audit)
 	docs, docsErr := os.ReadFile("../../docs/reference/audit.md")
 	must(t, err, docsErr)

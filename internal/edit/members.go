@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/step"
 )
 
@@ -159,7 +160,7 @@ func (c *cluster) groupsOfOthers() []string {
 	for _, r := range c.failover().Roles {
 		wanted, _ := roleIn(c.wanted, r.Name)
 		group := cmp.Or(valueOf(wanted.External).Group, r.Name)
-		if r.State != "" && (r.Type == string(v1alpha1.RoleExternal) || wanted.Type == v1alpha1.RoleExternal) && !containsFold(names, group) {
+		if r.State != "" && (r.Type == string(v1alpha1.RoleExternal) || wanted.Type == v1alpha1.RoleExternal) && !spelling.ContainsFold(names, group) {
 			names = append(names, group)
 		}
 	}

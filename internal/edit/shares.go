@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/step"
 )
 
@@ -13,10 +14,6 @@ func shareSubject(role, share string) string { return subjectOf(role, strings.To
 
 // unc returns the path at which clients open a share.
 func unc(role, share string) string { return `\\` + role + `\` + share }
-
-func containsFold(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(n string) bool { return strings.EqualFold(n, name) })
-}
 
 // sharesOf returns the shares of a role of any type. Each root of a namespace has one.
 func sharesOf(r v1alpha1.FailoverRole) []v1alpha1.FileShare {
@@ -50,7 +47,7 @@ func (c *cluster) dropped(verb Verb, list, role, name string) (e Edit, exists bo
 	return Edit{
 		Verb: verb, Subject: shareSubject(role, name), Identity: r.GroupID, Revert: "put " + name + " back into the " + list + " of role " + role,
 		Message: "drops " + unc(role, name) + ", which does not exist yet",
-	}, containsFold(r.Shares, name)
+	}, spelling.ContainsFold(r.Shares, name)
 }
 
 func (c *cluster) removeShare(role, share string) Edit {
@@ -115,17 +112,17 @@ func (c *cluster) removeAccess(role, share string, before, after []string) (Edit
 		Verb: verbRemoveAccess, Subject: shareSubject(role, share), Identity: r.GroupID, Old: strings.Join(lose, ","), Impact: step.Outage,
 		Message: "takes full access to " + unc(role, share) + " from " + and(lose),
 		Revert:  "put these accounts back into fullAccess of share " + share,
-	}, len(lose) > 0 && containsFold(r.Shares, share)
+	}, len(lose) > 0 && spelling.ContainsFold(r.Shares, share)
 }
 
 // missingIn returns the names that a list lacks. Like Windows, it ignores case.
 func missingIn(list, names []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return containsFold(list, name) })
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return spelling.ContainsFold(list, name) })
 }
 
 func shareDisk(c change) Edit {
 	message := `creates share \\{name}\{part} on disk {new}`
-	if containsFold(c.role(c.keys[0]).Shares, c.keys[1]) {
+	if spelling.ContainsFold(c.role(c.keys[0]).Shares, c.keys[1]) {
 		message = `changes nothing: share \\{name}\{part} stays on the disk on which it was created, and the operator reports any difference`
 	}
 	return Edit{Verb: verbChangeShareDisk, Subject: shareSubject(c.keys[0], c.keys[1]), Message: c.fill(message)}

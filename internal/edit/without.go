@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 )
 
 // Without returns the spec of a guest cluster without the held edits and without those that depend on them, which it also returns. Refused edits
@@ -59,7 +60,7 @@ func (f finding) endsRemoval() bool {
 	case privateDisksPath:
 		return f.privateDisk(name).Name != ""
 	default:
-		return len(f.keys) > 1 && containsFold(f.role(name).Shares, f.keys[1])
+		return len(f.keys) > 1 && spelling.ContainsFold(f.role(name).Shares, f.keys[1])
 	}
 }
 

@@ -1,6 +1,10 @@
 package survival
 
-import "slices"
+import (
+	"slices"
+
+	"guestclustering.io/operator/internal/spelling"
+)
 
 // Hosts has the states of the hosts of a host cluster by their names, as in the status of a HostCluster.
 type Hosts map[string]string
@@ -21,7 +25,7 @@ const (
 func (h Hosts) Without(lost ...string) HostQuorum {
 	voters := h.voters()
 	now := len(voters)
-	left := len(slices.DeleteFunc(voters, func(name string) bool { return containsFold(lost, name) }))
+	left := len(slices.DeleteFunc(voters, func(name string) bool { return spelling.ContainsFold(lost, name) }))
 	switch {
 	case now == 0:
 		return ""

@@ -4,10 +4,10 @@ package survival
 
 import (
 	"slices"
-	"strings"
 
 	"guestclustering.io/operator/api/v1alpha1"
 	"guestclustering.io/operator/internal/health"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/guest"
 )
 
@@ -145,7 +145,7 @@ func (c Cluster) Without(hosts ...string) Outcome {
 	}
 	away := slices.Clone(o.LostOthers)
 	for _, m := range c.nodes {
-		lost := containsFold(hosts, m.HostName)
+		lost := spelling.ContainsFold(hosts, m.HostName)
 		if lost {
 			o.LostMembers = append(o.LostMembers, m.Name)
 		}
@@ -158,7 +158,7 @@ func (c Cluster) Without(hosts ...string) Outcome {
 	// Other nodes may lack the disks or the application of a role.
 	o.Up = slices.DeleteFunc(o.Up, func(node string) bool { return slices.Contains(c.others, node) })
 	for _, r := range c.roles {
-		o.Roles = append(o.Roles, o.of(r, containsFold(away, r.OwnerMember)))
+		o.Roles = append(o.Roles, o.of(r, spelling.ContainsFold(away, r.OwnerMember)))
 	}
 	return o
 }
@@ -168,7 +168,7 @@ func (c Cluster) restarts(o Outcome) (stayOffline int, spare []string) {
 	if c.strict == nil {
 		return 0, nil
 	}
-	spare = slices.DeleteFunc(append([]string{}, c.strict.SpareHosts...), func(host string) bool { return containsFold(o.Hosts, host) })
+	spare = slices.DeleteFunc(append([]string{}, c.strict.SpareHosts...), func(host string) bool { return spelling.ContainsFold(o.Hosts, host) })
 	return max(len(o.LostMembers)-len(spare), 0), spare
 }
 
@@ -185,19 +185,15 @@ func (o Outcome) of(r v1alpha1.RoleStatus, losesOwner bool) RoleOutcome {
 }
 
 func (c Cluster) reachesWitness(m v1alpha1.MemberStatus) bool {
-	return !containsFold(c.withoutWitness, m.Name)
+	return !spelling.ContainsFold(c.withoutWitness, m.Name)
 }
 
 func (c Cluster) losesWitness(hosts []string) bool {
-	return c.witnessHost != "" && containsFold(hosts, c.witnessHost)
+	return c.witnessHost != "" && spelling.ContainsFold(hosts, c.witnessHost)
 }
 
 // takesPart reports whether a node is active. The hosts show that a VM has stopped some time before the failover cluster notices it.
 func takesPart(m v1alpha1.MemberStatus) bool {
 	mayRun := slices.Contains([]string{"Running", "Migrating", "Starting", "Unknown"}, m.State)
 	return mayRun && (m.NodeState == v1alpha1.NodeUp || m.NodeState == v1alpha1.NodePaused)
-}
-
-func containsFold(names []string, name string) bool {
-	return slices.ContainsFunc(names, func(n string) bool { return strings.EqualFold(n, name) })
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/step"
 	"guestclustering.io/operator/pkg/hyperv"
 	"guestclustering.io/operator/pkg/hyperv/cmdlet"
@@ -207,12 +208,12 @@ func needs(vm *hyperv.Machine, group *hyperv.Group) requirement {
 }
 
 func isMember(rules []Rule, id string) bool {
-	return slices.ContainsFunc(rules, func(r Rule) bool { return containsFold(r.VMIDs, id) })
+	return slices.ContainsFunc(rules, func(r Rule) bool { return spelling.ContainsFold(r.VMIDs, id) })
 }
 
 func (w admissionCheck) unhealthyMember(id string) string {
 	for _, r := range w.rules {
-		if !containsFold(r.VMIDs, id) {
+		if !spelling.ContainsFold(r.VMIDs, id) {
 			continue
 		}
 		for _, other := range r.VMIDs {
@@ -240,7 +241,7 @@ func (w admissionCheck) whyCannotTakeOver(r Rule, id, moving string) string {
 		return " has no healthy heartbeat"
 	case r.RoleMoves:
 		return " is taking over a role"
-	case containsFold(r.NotUp, id) && !containsFold(r.Down, moving):
+	case spelling.ContainsFold(r.NotUp, id) && !spelling.ContainsFold(r.Down, moving):
 		return " is not up in its failover cluster"
 	default:
 		return ""

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/step"
 	"guestclustering.io/operator/pkg/hostagent"
 	"guestclustering.io/operator/pkg/hyperv"
@@ -263,7 +264,7 @@ func TidyRule(name string, seen *hyperv.Snapshot) (Step, bool) {
 		return Step{}, false
 	}
 	roles := namesOf(seen.RolesIn(rule))
-	stale := slices.DeleteFunc(slices.Clone(rule.Groups), func(entry string) bool { return containsFold(roles, entry) || isGUID(entry) })
+	stale := slices.DeleteFunc(slices.Clone(rule.Groups), func(entry string) bool { return spelling.ContainsFold(roles, entry) || isGUID(entry) })
 	describe := fmt.Sprintf("remove the former roles %s from affinity rule %s", strings.Join(stale, ", "), name)
 	return ruleStep(name, "tidy", describe, cmdlet.RemoveFromRule("roles", name, stale...)), len(stale) > 0
 }

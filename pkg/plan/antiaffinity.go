@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/step"
 	"guestclustering.io/operator/pkg/hostagent"
 	"guestclustering.io/operator/pkg/hyperv"
@@ -106,7 +107,7 @@ func commonClassName(roles []*hyperv.Group) string {
 func recordedAmong(members []PlacedMember, vmIDs []string) []string {
 	var names []string
 	for _, m := range members {
-		if m.Recorded && containsFold(vmIDs, m.VMID) {
+		if m.Recorded && spelling.ContainsFold(vmIDs, m.VMID) {
 			names = append(names, m.Name)
 		}
 	}
@@ -139,7 +140,7 @@ func additions(p *Plan, want AntiAffinityGroup, members []PlacedMember, seen *hy
 func removals(p *Plan, want AntiAffinityGroup, members []PlacedMember, seen *hyperv.Snapshot) (calls []hostagent.Call, vmIDs []string) {
 	for i, g := range seen.GroupsWithClassName(want.ClassName) {
 		wanted := slices.ContainsFunc(members, func(m PlacedMember) bool { return strings.EqualFold(m.VMID, g.VMID) })
-		if wanted || g.VMID == "" || containsFold(want.Lost, g.VMID) {
+		if wanted || g.VMID == "" || spelling.ContainsFold(want.Lost, g.VMID) {
 			continue
 		}
 		_, presence := seen.LocationOf(g.VMID)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/internal/step"
 	"guestclustering.io/operator/pkg/hostagent"
 	"guestclustering.io/operator/pkg/hyperv"
@@ -284,7 +285,7 @@ func (r *repair) isAmbiguous(name string) bool {
 // lacksSwitch reports whether the host has no switch for an adapter that must be connected. Someone may have renamed the switch.
 func (r *repair) lacksSwitch(n Network) bool {
 	a := r.vm.Adapter(n.Name)
-	if a != nil && strings.EqualFold(a.SwitchName, n.SwitchName) || containsFold(r.host.Switches, n.SwitchName) {
+	if a != nil && strings.EqualFold(a.SwitchName, n.SwitchName) || spelling.ContainsFold(r.host.Switches, n.SwitchName) {
 		return false
 	}
 	if r.awaitsHost(hyperv.FactSwitches) {

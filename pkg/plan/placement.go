@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/hyperv"
 )
 
@@ -41,7 +42,7 @@ func unfit(h *hyperv.Host, need requirement) string {
 // incompatible returns which switch or version a host lacks for a VM, or "".
 func incompatible(h *hyperv.Host, need requirement) string {
 	for _, s := range need.switches {
-		if !containsFold(h.Switches, s) {
+		if !spelling.ContainsFold(h.Switches, s) {
 			return "has no switch " + s
 		}
 	}
@@ -101,10 +102,6 @@ func conflicts(host string, need requirement, seen *hyperv.Snapshot) int {
 		}
 	}
 	return len(others)
-}
-
-func containsFold(list []string, text string) bool {
-	return slices.ContainsFunc(list, func(s string) bool { return strings.EqualFold(s, text) })
 }
 
 // placement spreads the new members of one guest cluster over the hosts.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/hyperv"
 )
 
@@ -71,7 +72,7 @@ func unreadForPlacement(h *hyperv.Host, need requirement) hyperv.Fact {
 		return hyperv.FactBuild
 	case lacksVersions(h):
 		return hyperv.FactVersions
-	case slices.ContainsFunc(need.switches, func(s string) bool { return !containsFold(h.Switches, s) }):
+	case slices.ContainsFunc(need.switches, func(s string) bool { return !spelling.ContainsFold(h.Switches, s) }):
 		return h.Unread.First(hyperv.FactFreeMemory, hyperv.FactSwitches)
 	default:
 		return h.Unread.First(hyperv.FactFreeMemory)

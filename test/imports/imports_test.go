@@ -26,7 +26,7 @@ var layers = map[string][]string{
 	"pkg/hyperv":    {"pkg/hostagent", "pkg/input"},
 	"pkg/guest":     {"pkg/hostagent", "pkg/hyperv"},
 	"pkg/hypervsim": {"pkg/hostagent", "pkg/hyperv", "pkg/input"},
-	"pkg/plan":      {"api", "internal/health", "internal/step", "pkg/guest", "pkg/hostagent", "pkg/hyperv", "pkg/input"},
+	"pkg/plan":      {"api", "internal/health", "internal/spelling", "internal/step", "pkg/guest", "pkg/hostagent", "pkg/hyperv", "pkg/input"},
 	"pkg/desired":   {"api", "internal/address", "internal/health", "internal/ownership", "internal/request", "pkg/guest", "pkg/hostagent", "pkg/hyperv", "pkg/input", "pkg/plan"},
 	"pkg/changes":   {"pkg/hostagent"},
 	"pkg/metrics":   {"api", "pkg/guest", "pkg/hostagent", "pkg/hyperv"},
@@ -59,7 +59,7 @@ var layers = map[string][]string{
 	"internal/takeover":   {"api", "internal/ownership", "internal/request", "internal/step", "pkg/desired", "pkg/guest", "pkg/hostagent", "pkg/hyperv", "pkg/input", "pkg/plan", "pkg/status"},
 	"internal/shard":      {"api", "pkg/lease", "pkg/status"},
 	"internal/quota":      {"api", "pkg/hyperv", "pkg/plan"},
-	"internal/survival":   {"api", "internal/health", "pkg/guest"},
+	"internal/survival":   {"api", "internal/health", "internal/spelling", "pkg/guest"},
 	"internal/ownership":  {"api", "pkg/hyperv"},
 	"internal/protection": {"api", "pkg/plan"},
 
@@ -68,13 +68,13 @@ var layers = map[string][]string{
 	"internal/gauges":   {"api", "internal/freeze", "internal/mode", "pkg/hyperv", "pkg/status"},
 	"internal/mode":     {"api"},
 	"internal/bundle":   {"api"},
-	"internal/edit":     {"api", "internal/step"},
+	"internal/edit":     {"api", "internal/spelling", "internal/step"},
 	"internal/terminal": {},
 	"internal/localrun": {"api"},
 	"internal/manifest": {"api", "config", "pkg/input"},
 	"internal/proposal": {"api", "internal/discovery", "internal/manifest", "internal/terminal", "pkg/guest", "pkg/hyperv", "pkg/input", "pkg/plan"},
 
-	"internal/audit":     {"api", "internal/backup", "internal/discovery", "internal/health", "internal/survival", "internal/terminal", "pkg/guest", "pkg/hostagent", "pkg/hyperv"},
+	"internal/audit":     {"api", "internal/backup", "internal/discovery", "internal/health", "internal/spelling", "internal/survival", "internal/terminal", "pkg/guest", "pkg/hostagent", "pkg/hyperv"},
 	"internal/discovery": {"api", "internal/health", "internal/survival", "pkg/guest", "pkg/guestpool", "pkg/hostagent", "pkg/hyperv", "pkg/input", "pkg/report"},
 
 	"internal/recording": {"api", "pkg/guest", "pkg/guestpool", "pkg/hostagent", "pkg/hyperv", "pkg/readiness", "pkg/version"},
@@ -186,7 +186,7 @@ func TestViolations(t *testing.T) {
 		},
 		"a name with the same prefix": {
 			file: file{"pkg/plan/machine.go", []string{"pkg/hypervsim"}},
-			want: "pkg/plan/machine.go imports pkg/hypervsim: pkg/plan may import only api, internal/health, internal/step, pkg/guest, pkg/hostagent, pkg/hyperv, pkg/input of the project",
+			want: "pkg/plan/machine.go imports pkg/hypervsim: pkg/plan may import only api, internal/health, internal/spelling, internal/step, pkg/guest, pkg/hostagent, pkg/hyperv, pkg/input of the project",
 		},
 		"a part without a layer": {
 			file: file{"pkg/new/new.go", nil},

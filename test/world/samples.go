@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/spelling"
 	"guestclustering.io/operator/pkg/hypervsim"
 	"guestclustering.io/operator/pkg/hypervsim/windows"
 )
@@ -100,7 +100,7 @@ func (w *World) installApplications(vm hypervsim.VMState, roles []v1alpha1.Failo
 	for _, r := range roles {
 		program := ""
 		switch {
-		case r.GenericService != nil && !containsFold(vm.Guest.Services, r.GenericService.ServiceName):
+		case r.GenericService != nil && !spelling.ContainsFold(vm.Guest.Services, r.GenericService.ServiceName):
 			w.Expect(w.Hosts.InstallService(vm.ID, r.GenericService.ServiceName)).To(Succeed())
 			vm.Guest.Services = append(vm.Guest.Services, r.GenericService.ServiceName)
 		case r.GenericApplication != nil:
@@ -108,14 +108,10 @@ func (w *World) installApplications(vm hypervsim.VMState, roles []v1alpha1.Failo
 		case r.GenericScript != nil:
 			program = r.GenericScript.Path
 		}
-		if program != "" && !containsFold(vm.Guest.Programs, program) {
+		if program != "" && !spelling.ContainsFold(vm.Guest.Programs, program) {
 			w.Expect(w.Hosts.InstallProgram(vm.ID, program)).To(Succeed())
 		}
 	}
-}
-
-func containsFold(texts []string, text string) bool {
-	return slices.ContainsFunc(texts, func(t string) bool { return strings.EqualFold(t, text) })
 }
 
 func (w *World) createGroup(c hypervsim.GuestClusterState, r v1alpha1.FailoverRole) {

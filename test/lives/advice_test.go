@@ -30,6 +30,7 @@ var advice = map[v1alpha1.Reason][]remedy{
 	v1alpha1.ReasonAccountLost:             {replaceNamed},
 	v1alpha1.ReasonNameTaken:               {removeUnusedAccounts},
 	v1alpha1.ReasonGuestCredentialsRefused: {awaitNextAttempt},
+	v1alpha1.ReasonDomainUnreachable:       {awaitAnnouncedAttempt},
 	v1alpha1.ReasonSetUpStalled:            {replaceNamed},
 	v1alpha1.ReasonRolloutStopped:          {goOn},
 	v1alpha1.ReasonNodeDown:                {startNodes, replaceEvicted},
@@ -94,6 +95,12 @@ func removeUnusedAccounts(r *run, gc *v1alpha1.GuestCluster, message string) {
 
 // awaitNextAttempt waits a third of the hour in which the operator tries a refused password again.
 func awaitNextAttempt(r *run, _ *v1alpha1.GuestCluster, _ string) { r.pass(20 * time.Minute) }
+
+func awaitAnnouncedAttempt(r *run, gc *v1alpha1.GuestCluster, message string) {
+	if strings.Contains(message, "every 30 to 60 minutes") {
+		awaitNextAttempt(r, gc, message)
+	}
+}
 
 func administer(r *run, gc *v1alpha1.GuestCluster, _ string) { r.Administer(gc) }
 

@@ -75,4 +75,12 @@ var regressions = map[string]life{
 		{20, "pause", 2},
 		{906, "restore-from-git", 2},
 	}},
+	"domain-away-after-take-over": {Kind: "generic-service", Larger: true, Early: true, Events: []event{
+		{3, "add-member", 3},
+		{90, "git-restores-all", 1},
+		{30, "restore-from-git", 2},
+		{30, "stop-domain", 1},
+		{60, "break-windows", 1},
+		{320, "heal", 1},
+	}},
 }

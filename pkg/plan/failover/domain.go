@@ -157,8 +157,16 @@ func (p *planner) awaitDomain() {
 	}
 }
 
+// awaitController waits for the domain. A member cannot say why it refuses an account, so one that has not worked yet is only tried again rarely.
 func (p *planner) awaitController() {
-	p.waitUntil(plan.UntilSecret, v1alpha1.ReasonDomainUnreachable, "the members cannot find a domain controller of %s; make sure that one is running, and that their client network reaches it and its DNS servers", p.want.Domain.Name)
+	var delay string
+	if slices.ContainsFunc(p.want.Members, func(m Member) bool {
+		g, _ := p.seen.Member(m.VMID)
+		return g.Refused && g.Account == guest.DomainAccount && !g.WasRight
+	}) {
+		delay = "; they have refused the account of guestAccess meanwhile, so to avoid a lockout, the operator tries again only every 30 to 60 minutes"
+	}
+	p.waitUntil(plan.UntilSecret, v1alpha1.ReasonDomainUnreachable, "the members cannot find a domain controller of %s; make sure that one is running, and that their client network reaches it and its DNS servers%s", p.want.Domain.Name, delay)
 }
 
 // isAway reports whether a member that asked the domain found no domain controller. While nothing depends on the answer, it may be old.

@@ -144,7 +144,8 @@ func TestJoin(t *testing.T) {
 			"wait (DomainUnreachable): the members cannot find a domain controller of corp.example; make sure that one is running, and that their client network reaches it and its DNS servers",
 		}, differs: func(s *stage) { s.noDirectory(hostagent.Unreachable) }},
 		"no domain controller answers a member that has joined": {plan: []string{
-			"wait (DomainUnreachable): the members cannot find a domain controller of corp.example; make sure that one is running, and that their client network reaches it and its DNS servers",
+			"wait (DomainUnreachable): the members cannot find a domain controller of corp.example; make sure that one is running, and that their client network reaches it and its DNS servers" +
+				"; they have refused the account of guestAccess meanwhile, so to avoid a lockout, the operator tries again only every 30 to 60 minutes",
 		}, differs: func(s *stage) {
 			s.noDirectory(hostagent.Unreachable)
 			s.want.Members[1].SetUp = true

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/health"
 	"guestclustering.io/operator/internal/mode"
 	"guestclustering.io/operator/pkg/desired"
 	"guestclustering.io/operator/pkg/guest"
@@ -169,7 +170,7 @@ func (in *Input) mayHaveMoved(r failover.Role, c *guest.Cluster) bool {
 	group, _ := r.GroupIn(c)
 	owner, _ := c.Node(group.OwnerNode)
 	return group.State == "Pending" && owner.State == guest.NodeUnknown && slices.ContainsFunc(c.Nodes, func(n guest.Node) bool {
-		return in.runsRoles(n) && slices.Contains(in.possibleOwners(r), strings.ToUpper(n.Name))
+		return in.runsRoles(n) && slices.Contains(in.possibleOwners(r), strings.ToUpper(n.Name)) && health.CanRun(in.roleBefore(r.Name), n.Name)
 	})
 }
 

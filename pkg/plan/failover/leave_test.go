@@ -77,6 +77,10 @@ func TestAMemberLeaves(t *testing.T) {
 			s.seen.Cluster.Nodes = slices.Delete(s.seen.Cluster.Nodes, 1, 2)
 			s.member(2, func(m *guest.Member) { m.ClusterService = guest.ServiceDisabled })
 		}},
+		"it is in quarantine": {plan: []string{
+			"evict/FILES-3: Remove-ClusterNode -Force true -Name FILES-3",
+			"wait (Evicting): the operator removes FILES-3 once it has left failover cluster FILES-CL",
+		}, differs: node(3, guest.NodeQuarantined)},
 		"it is isolated": {plan: []string{
 			"wait (Evicting): FILES-3 leaves failover cluster FILES-CL once its node is either up or down",
 			"wait (Evicting): the operator removes FILES-3 once it has left failover cluster FILES-CL",

@@ -41,12 +41,16 @@ func (c Clustering) LastOfBuild(member string, seen *guest.Snapshot) string {
 }
 
 // QuorumWithout says why the failover cluster cannot do without a member now. The plan is empty if it can.
+//
+// Deprecated: The operator no longer calls it. The conditions in the status of a GuestCluster have the answer.
 func QuorumWithout(want Clustering, seen *guest.Snapshot, m Member) plan.Plan {
 	v := want.Health(seen)
 	return v.CannotSpare(want.memberHealth(m, seen, v.Cluster))
 }
 
 // CanRunRoles reports whether a member is up in the failover cluster, and has the applications of the roles that exist.
+//
+// Deprecated: It ignores disks, networks and builds. Use possibleOwners and unfitMembers in the status of a role.
 func CanRunRoles(want Clustering, seen *guest.Snapshot, m Member) bool {
 	return NodeState(want, seen, m) == guest.NodeUp && want.hasApplications(m, seen)
 }

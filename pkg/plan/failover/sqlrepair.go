@@ -50,8 +50,7 @@ func (p *planner) removesBroken(r Role, c *guest.Cluster, installed []hosting) b
 // canSpare reports whether an instance survives its removal from a member, and otherwise says so. The last node takes the group with it.
 func (p *planner) canSpare(r Role, h hosting, c *guest.Cluster) bool {
 	takesOver := func(other hosting) bool {
-		n, _ := c.Node(other.member.Name)
-		return !other.needsRepair(r) && n.State == guest.NodeUp && !isExcluded(other.member.Name, r, c) && p.want.roleHealth(r, p.seen).MayDowngrade(other.member.Name) == ""
+		return !other.needsRepair(r) && p.health().CannotTake(p.want.roleHealth(r, p.seen), other.member.Name) == ""
 	}
 	switch {
 	case !isRole(r, c), !c.Unread.Has(guest.TopicOwners) && slices.ContainsFunc(p.keepers(r), takesOver):

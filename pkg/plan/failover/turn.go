@@ -65,10 +65,13 @@ func (p *planner) renumber(w *work) {
 // mayRestart reports whether it is the turn of a member that may have clients to restart, and otherwise says for which one it waits: one that
 // is not back yet, or that restarts in this plan.
 func (p *planner) mayRestart(w *work) bool {
+	hasNoClients := func(m Member, g guest.Member) bool {
+		return isOutOfBalance(g) || p.want.memberHealth(m, p.seen, nil).IsCutOff()
+	}
 	for _, other := range p.want.staying() {
 		g, ok := answer(other, p.seen)
-		isAway := !ok || !other.Up || isOutOfBalance(g) || other.Name == p.restarting
-		if other.Name != w.member.Name && other.SetUp && isAway && !isOutOfBalance(w.seen) {
+		isAway := !ok || !other.Up || hasNoClients(other, g) || other.Name == p.restarting
+		if other.Name != w.member.Name && other.SetUp && isAway && !hasNoClients(w.member, w.seen) {
 			p.wait(v1alpha1.ReasonRollingOut, "the operator restarts %s once %s is back, because members restart one at a time", w.member.Name, other.Name)
 			return false
 		}

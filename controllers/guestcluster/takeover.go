@@ -112,7 +112,7 @@ func learning(in input, plans planning.Result) (p plan.Plan, isLearned bool) {
 // foundStopped says what to do about a failover cluster that runs in no member, such as after a stop, or returns nil. The operator starts and
 // stops nothing that it does not know, and the spec may be older than the stop. It starts adopted members only once it has read them.
 func foundStopped(in input, plans planning.Result) *plan.Block {
-	stopped, isDown := stoppedServices(in, plans)
+	stopped, alone, isDown := stoppedServices(in, plans)
 	adopts, name := takeover.Adopts(in.object), plans.Clustering.ClusterName
 	var message string
 	switch {
@@ -121,6 +121,9 @@ func foundStopped(in input, plans planning.Result) *plan.Block {
 	case len(stopped) > 0:
 		message = "failover cluster " + name + " is stopped while Windows runs in " + stopped[0] +
 			", so the operator cannot read it; start it there (Start-Cluster), or shut Windows down in all members"
+	case len(alone) > 0:
+		message = "Windows runs in " + alone[0] + " without failover cluster " + name +
+			", so the operator cannot read that; start the roles of the other VMs on the host cluster (Start-ClusterGroup), or shut Windows down in all members"
 	case adopts:
 		message = "all members are off, so the operator cannot read failover cluster " + name +
 			"; start the roles of their VMs on the host cluster (Start-ClusterGroup), or set spec.powerState to Stopped"
@@ -131,10 +134,9 @@ func foundStopped(in input, plans planning.Result) *plan.Block {
 	return &plan.Block{Reason: v1alpha1.ReasonMemberStopped, Message: "the take-over waits: " + message}
 }
 
-// stoppedServices returns the members in which Windows runs without the failover cluster, and whether that is down: all others are off, and at
-// least one member is off or has stopped its cluster service. VMs that were never started do not count.
-func stoppedServices(in input, plans planning.Result) (stopped []string, isDown bool) {
-	var alone []string
+// stoppedServices returns the members that have stopped their cluster service, those that run without the failover cluster for another reason,
+// and whether that is down: all others are off, and at least one member is off or has stopped the service. VMs that were never started do not count.
+func stoppedServices(in input, plans planning.Result) (stopped, alone []string, isDown bool) {
 	for i, found := range plans.Plan.Found {
 		m := plans.Clustering.Members[i]
 		switch windows, _ := in.guests.Member(m.VMID); {
@@ -142,16 +144,16 @@ func stoppedServices(in input, plans planning.Result) (stopped []string, isDown 
 		case found.IsOff(), found.State == plan.MemberStopped:
 			isDown = true
 		case !m.Up || !windows.Answered:
-			return nil, false
+			return nil, nil, false
 		case windows.ClusterService == guest.ServiceStopped:
 			stopped, isDown = append(stopped, m.Name), true
 		case isInNoCluster(m, in.guests):
 			alone = append(alone, m.Name)
 		default:
-			return nil, false
+			return nil, nil, false
 		}
 	}
-	return append(stopped, alone...), isDown
+	return stopped, alone, isDown
 }
 
 // isInNoCluster reports whether a member that answers is no node, or one without quorum.

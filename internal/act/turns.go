@@ -48,8 +48,29 @@ func (c Claim) givesWay(before Claim) bool {
 type wait struct {
 	waiter, other Name
 	from          Stage
-	// unlessIdle is whether the waiter goes ahead with a member that serves no one. The other act may be waiting for just that member.
-	unlessIdle bool
+	// unless is the standing of a member with which the waiter goes ahead. The other act may be waiting for just that member.
+	unless standing
+}
+
+// standing is how little the others can rely on a member. Each one includes those before it.
+type standing int
+
+const (
+	// unreliable is a member that cannot take over from another one, although it may still have clients.
+	unreliable standing = iota + 1
+	// idle is one that serves no one.
+	idle
+)
+
+func standingOf(m Member) standing {
+	switch {
+	case m.IsIdle():
+		return idle
+	case !m.Serves():
+		return unreliable
+	default:
+		return 0
+	}
 }
 
 // waits is the table of who waits for whom. An act that has its turn never waits here, and the rows with Unfinished form no circle, so no two acts
@@ -65,14 +86,15 @@ var waits = []wait{
 	{waiter: Power, other: Restart, from: Turn},  // The member may be applying changes.
 
 	// A replacement repairs, so it does not wait for a stop that waits itself, or for the other members' restarts.
-	{waiter: Replace, other: Move, from: Unfinished, unlessIdle: true},     // The role may be on its way to the member.
-	{waiter: Replace, other: Leave, from: Unfinished, unlessIdle: true},    // Its roles would go to a member that leaves.
-	{waiter: Replace, other: Renumber, from: Unfinished, unlessIdle: true}, // The new VM would have other networks than some members.
-	{waiter: Replace, other: Restart, from: Turn, unlessIdle: true},        // Two members would be away.
+	{waiter: Replace, other: Move, from: Unfinished, unless: idle},        // The role may be on its way to the member.
+	{waiter: Replace, other: Leave, from: Unfinished, unless: unreliable}, // Its roles would go to a member that leaves.
+	{waiter: Replace, other: Leave, from: Turn, unless: idle},             // Two members would be away.
+	{waiter: Replace, other: Renumber, from: Unfinished, unless: idle},    // The new VM would have other networks than some members.
+	{waiter: Replace, other: Restart, from: Turn, unless: idle},           // Two members would be away.
 
 	// The planner holds a removal while a role moves on request, and health while a member checks its new networks.
-	{waiter: Leave, other: Replace, from: Turn},                   // One node is evicted at a time.
-	{waiter: Leave, other: Restart, from: Turn, unlessIdle: true}, // Two members would be away.
+	{waiter: Leave, other: Replace, from: Turn},               // One node is evicted at a time.
+	{waiter: Leave, other: Restart, from: Turn, unless: idle}, // Two members would be away.
 
 	// New networks may be what ends an outage, so they wait only for turns.
 	{waiter: Renumber, other: Move, from: Turn},    // The member may be getting the role.
@@ -89,19 +111,19 @@ var waits = []wait{
 }
 
 // holds reports whether a claim of the other act holds the waiter up.
-func (w wait) holds(c Claim, isIdle bool) bool {
-	return c.Stage >= w.from && (w.from != Turn || !c.Stuck) && (!w.unlessIdle || !isIdle)
+func (w wait) holds(c Claim, member standing) bool {
+	return c.Stage >= w.from && (w.from != Turn || !c.Stuck) && (w.unless == 0 || member < w.unless)
 }
 
 // Awaits returns what must happen before an act begins, such as "the restart of FILES-1 has ended", or "".
-func (v View) Awaits(waiter Name) string { return v.awaits(waiter, false) }
+func (v View) Awaits(waiter Name) string { return v.awaits(waiter, 0) }
 
 // AwaitsWith is Awaits for an act that begins with one member.
-func (v View) AwaitsWith(waiter Name, m Member) string { return v.awaits(waiter, m.IsIdle()) }
+func (v View) AwaitsWith(waiter Name, m Member) string { return v.awaits(waiter, standingOf(m)) }
 
-func (v View) awaits(waiter Name, isIdle bool) string {
+func (v View) awaits(waiter Name, member standing) string {
 	for _, w := range waits {
-		if c := v.claims[w.other]; w.waiter == waiter && w.holds(c, isIdle) {
+		if c := v.claims[w.other]; w.waiter == waiter && w.holds(c, member) {
 			return c.Until
 		}
 	}

@@ -29,19 +29,22 @@ func TestWhoWaits(t *testing.T) {
 	for name, tc := range map[string]struct {
 		waiter, other Name
 		claim         Claim
-		isIdle, want  bool
+		member        standing
+		want          bool
 	}{
-		"a stop waits for a turn":                        {Power, Restart, turn, false, true},
-		"a stop ends a turn that is stuck":               {Power, Restart, stuck, false, false},
-		"a stop does not wait for a new VM":              {Power, Replace, unfinished, false, false},
-		"a member that serves waits for its replacement": {Replace, Restart, turn, false, true},
-		"a member that does not return can be replaced":  {Replace, Restart, turn, true, false},
-		"a restart waits for a change that is stuck":     {Restart, Renumber, stuck, false, true},
-		"a move waits for no act":                        {Move, Restart, turn, false, false},
-		"no one waits for an idle act":                   {Restart, Replace, Claim{}, false, false},
+		"a stop waits for a turn":                              {Power, Restart, turn, 0, true},
+		"a stop ends a turn that is stuck":                     {Power, Restart, stuck, 0, false},
+		"a stop does not wait for a new VM":                    {Power, Replace, unfinished, 0, false},
+		"a member that serves waits for its replacement":       {Replace, Restart, turn, 0, true},
+		"a member that does not return can be replaced":        {Replace, Restart, turn, idle, false},
+		"a silent member that a removal needs can be replaced": {Replace, Leave, unfinished, unreliable, false},
+		"but not while another member is leaving":              {Replace, Leave, turn, unreliable, true},
+		"a restart waits for a change that is stuck":           {Restart, Renumber, stuck, 0, true},
+		"a move waits for no act":                              {Move, Restart, turn, 0, false},
+		"no one waits for an idle act":                         {Restart, Replace, Claim{}, 0, false},
 	} {
 		v := View{claims: map[Name]Claim{tc.other: tc.claim}}
-		if got := v.awaits(tc.waiter, tc.isIdle) != ""; got != tc.want {
+		if got := v.awaits(tc.waiter, tc.member) != ""; got != tc.want {
 			t.Errorf("%s: waits: %t", name, got)
 		}
 	}

@@ -117,6 +117,11 @@ func (r rollout) needs(v act.View) []act.Member {
 	if r.status.State != v1alpha1.RolloutChanging || !m.IsBack() || v.Source.Object.Annotations[v1alpha1.AnnotationContinueRollout] == r.status.ID {
 		return nil
 	}
+	return othersAway(v, m)
+}
+
+// othersAway returns the other members with clients that do not work.
+func othersAway(v act.View, m act.Member) []act.Member {
 	return v.Where(func(o act.Member) bool {
 		return o.Name != m.Name && !o.Leaving && o.IsUsed() && (!o.IsBack() || o.Health.RunsSetUp)
 	})

@@ -42,9 +42,26 @@ func (r roller) rollOut() rollout {
 		return r.next(r.newID(), false)
 	case len(r.pending[last.Member]) > 0:
 		return r.change(r.Members[i], *last)
+	case r.wentAwayUnchanged(r.Members[i], *last):
+		return r.next(last.ID, false)
 	default:
 		return r.check(r.Members[i], *last)
 	}
+}
+
+// wentAwayUnchanged reports whether a member that has its turn reports nothing to change only because it is away. A change stops no VM. It can
+// make Windows refuse the domain's accounts, or hang, but not while it is held.
+func (r roller) wentAwayUnchanged(m act.Member, last v1alpha1.RolloutStatus) bool {
+	isSilent := !m.Answers() && !m.IsUnasked() && !m.Windows.Refused
+	isAway := m.Found.VM != nil && !m.Up || r.OrderOf(m.Name).Has(act.Drain) || isSilent && r.isHeld(m)
+	return last.State == v1alpha1.RolloutChanging && isAway
+}
+
+// isHeld reports whether the change of a member waits for another act, another member, an approval or a window.
+func (r roller) isHeld(m act.Member) bool {
+	runs := func(d v1alpha1.Difference) bool { return d.State == v1alpha1.DifferenceRunning }
+	listed := r.Status().Plan
+	return r.Awaits(act.Renumber) != "" || len(othersAway(r.View, m)) > 0 || listed != nil && !slices.ContainsFunc(listed.Differences, runs)
 }
 
 // withPending returns the roller with the changes that members with clients have yet to get.

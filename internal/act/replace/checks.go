@@ -113,7 +113,7 @@ func (r replacer) awaitsReading() string {
 		return "waiting until the VM of " + r.Unproven + " is in its stamped folder"
 	case slices.ContainsFunc(r.Members, isUnread):
 		return "waiting for the first answers of " + act.Names(r.Where(isUnread))
-	case r.Want.Clustered && r.isNode() && (r.m.Found.VM == nil || !r.m.Found.VM.Running()):
+	case r.Want.Clustered && r.takesPart() && (r.m.Found.VM == nil || !r.m.Found.VM.Running()):
 		return "waiting until failover cluster " + r.Want.ClusterName + " reports " + r.m.Name + " as down; if it stays up, another VM runs as this node"
 	default:
 		return ""

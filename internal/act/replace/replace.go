@@ -90,7 +90,7 @@ func (r replacer) next() replacement {
 	}
 	var returned string
 	switch r.last.MovedRoles, returned = r.FollowRoles(r.m, r.last.Roles, r.last.MovedRoles); {
-	case returned != "" && r.isNode():
+	case returned != "" && r.takesPart():
 		return r.ends(fmt.Sprintf("%s keeps its VM: role %s is back there after the operator moved it; look for the cause in the events of %s, "+
 			"then move the role (kubectl guestcluster failover), and request the replacement again", r.m.Name, returned, r.Want.ClusterName))
 	case r.last.State == v1alpha1.ReplacementBuilding:
@@ -177,7 +177,7 @@ func (r replacer) impact() step.Impact {
 	switch {
 	case !r.isDead() && (r.m.RanAlone || !r.AreMereNodes):
 		return step.Irreversible
-	case r.Want.Clustered && r.isNode() && (r.Want.ScaleOut || failover.RunsRoles(r.m.Member, r.Guests)):
+	case r.Want.Clustered && r.takesPart() && (r.Want.ScaleOut || failover.RunsRoles(r.m.Member, r.Guests)):
 		return step.Failover
 	case r.Balanced != nil && !r.m.IsIdle():
 		return step.Failover
@@ -204,8 +204,8 @@ func (r replacer) announcement(impact v1alpha1.Impact) plan.Step {
 	return s
 }
 
-// isNode reports whether the member is active in its failover cluster.
-func (r replacer) isNode() bool {
+// takesPart reports whether the member is active in its failover cluster.
+func (r replacer) takesPart() bool {
 	return guest.Node{State: r.m.Health.Node}.TakesPart()
 }
 

@@ -50,15 +50,16 @@ func (r *restarter) restartable() []string {
 	return out
 }
 
-// parse returns the member that a request names, or "" for all. The time is zero in a request with a #. ok is false if it has neither.
+// parse returns the member that a request names, or "" for all. The time is zero in a request with a #. ok is false if it has neither, or
+// if the name is empty, as a script's unset variable leaves it.
 func parse(value string) (member string, at time.Time, ok bool) {
 	if member, _, hasText := strings.Cut(value, "#"); hasText {
 		if member = strings.ToUpper(strings.TrimSpace(member)); member == everyMember {
-			member = ""
+			return "", time.Time{}, true
 		}
-		return member, time.Time{}, true
+		return member, time.Time{}, member != ""
 	}
-	if before, after, isOne := strings.Cut(value, "/"); isOne {
+	if before, after, isOne := strings.Cut(value, "/"); isOne && before != "" {
 		member, value = strings.ToUpper(before), after
 	}
 	at, err := time.Parse(time.RFC3339, value)
@@ -73,8 +74,8 @@ func (r *restarter) newRequest(value string, last *v1alpha1.RestartRequest) *v1a
 	member, at, ok := parse(value)
 	members := r.restartable()
 	switch {
-	case member != "" && !slices.Contains(members, member):
-		out.Message = fmt.Sprintf("there is no member %q that is set up; choose one of %s", member, act.Names(r.Members))
+	case member != "" && len(members) > 0 && !slices.Contains(members, member):
+		out.Message = fmt.Sprintf("there is no member %q that is set up; choose one of %s", member, strings.Join(members, ", "))
 	case !ok:
 		out.Message = "write all# or <member>#, followed by any text, such as all#1; or write the present time, such as 2030-01-05T22:00:00Z"
 	default:
@@ -128,7 +129,7 @@ func (r *restarter) refusal() string {
 	}
 }
 
-// whileStopped returns the status in a guest cluster that stops.
+// whileStopped returns the status in a guest cluster that stops. A request is done once all members are off, because the stop may be taken back before.
 func (r *restarter) whileStopped() *v1alpha1.RestartStatus {
 	out := &v1alpha1.RestartStatus{State: v1alpha1.RestartComplete}
 	if last := r.Status().Restart; last != nil {
@@ -137,7 +138,7 @@ func (r *restarter) whileStopped() *v1alpha1.RestartStatus {
 	switch out.Request = r.nextRequest(out.Request); {
 	case out.Request == nil && out.OperatorVersion == "":
 		return nil
-	case out.Request != nil && out.Request.State == v1alpha1.RestartRunning:
+	case out.Request != nil && out.Request.State == v1alpha1.RestartRunning && r.Phase() == v1alpha1.PhaseStopped:
 		out.Request.State, out.Request.Members = v1alpha1.RestartComplete, nil
 	}
 	return out

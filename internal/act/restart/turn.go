@@ -46,7 +46,7 @@ func (r *restarter) begin() {
 		r.hold(m, next)
 		return
 	}
-	r.leave(m, v1alpha1.RestartTurn{Member: m.Name, Since: r.Timestamp()}, next)
+	r.vacateOrShutDown(m, v1alpha1.RestartTurn{Member: m.Name, Since: r.Timestamp()}, next)
 }
 
 // hold reports why a member cannot shut down.
@@ -71,8 +71,8 @@ func (r *restarter) wait(reason v1alpha1.Reason, message string) {
 	r.plan.Add(act.WaitFor(reason, message))
 }
 
-// leave goes on with a member that may shut down once the steps that vacate it have run.
-func (r *restarter) leave(m act.Member, turn v1alpha1.RestartTurn, vacate plan.Plan) {
+// vacateOrShutDown goes on with a member that may shut down once the steps that vacate it have run.
+func (r *restarter) vacateOrShutDown(m act.Member, turn v1alpha1.RestartTurn, vacate plan.Plan) {
 	r.status.Turn, r.status.State, turn.Digest = &turn, v1alpha1.RestartRunning, r.digestOf(m)
 	if len(vacate.Steps) == 0 {
 		r.shutDown(m)
@@ -178,7 +178,7 @@ func (r *restarter) proceed(m act.Member, turn *v1alpha1.RestartTurn) bool {
 		r.hold(m, next)
 		r.again = r.followIn(turn)
 	default:
-		r.leave(m, *turn, next)
+		r.vacateOrShutDown(m, *turn, next)
 	}
 	return true
 }

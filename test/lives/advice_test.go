@@ -84,10 +84,10 @@ func startOrShutDown(h *hosts, id string) error {
 	return h.StartVM(id)
 }
 
-// removeUnusedAccounts removes the computer account of a member whose old VM was lost before the operator had seen it in the domain.
+// removeUnusedAccounts removes the computer account of a member whose old VM went before the operator had seen it in the domain.
 func removeUnusedAccounts(r *run, gc *v1alpha1.GuestCluster, message string) {
 	for _, m := range named(gc, message) {
-		if m.Replacements != nil && m.Replacements.ComputerObjectGUID == "" && slices.ContainsFunc(m.Replacements.OldVMs, func(old v1alpha1.OldVM) bool { return old.VMID == r.lostVM }) {
+		if m.Replacements != nil && m.Replacements.ComputerObjectGUID == "" {
 			_ = r.Hosts.RemoveComputerAccount(m.Name)
 		}
 	}

@@ -83,4 +83,10 @@ var regressions = map[string]life{
 		{60, "break-windows", 1},
 		{320, "heal", 1},
 	}},
+	"drain-before-manager-restart": {Kind: "web-servers", Larger: true, Events: []event{
+		{0, "roll-out-memory", 3},
+		{10, "change-vlan", 1},
+		{1, "api-away", 3},
+		{61, "restart-manager", 2},
+	}},
 }

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"slices"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -30,7 +31,13 @@ func (w *World) BeginsBackup(gc *v1alpha1.GuestCluster) (end func() error, err e
 	for _, m := range gc.Status.Members {
 		vms = append(vms, m.VMID)
 	}
-	return func() error { return w.Hosts.EndBackup(vms[0]) }, w.Hosts.BeginBackup(vms...)
+	return func() error {
+		// Someone may have removed a VM meanwhile.
+		exists := func(id string) bool {
+			return slices.ContainsFunc(w.Hosts.State().Machines, func(vm hypervsim.VMState) bool { return vm.ID == id })
+		}
+		return w.Hosts.EndBackup(vms[max(0, slices.IndexFunc(vms, exists))])
+	}, w.Hosts.BeginBackup(vms...)
 }
 
 // BacksUp backs up a whole guest cluster on the hosts for some time, and waits for the merge. It returns why the backup has failed.

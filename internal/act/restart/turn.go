@@ -143,6 +143,9 @@ func (r *restarter) beforeOff(m act.Member, turn *v1alpha1.RestartTurn) bool {
 	case m.Health.IsDrained():
 		// It serves no one, and only its restart brings it back.
 		return r.proceed(m, turn)
+	case r.mayBeDrained(m, turn):
+		r.wait(v1alpha1.ReasonDraining, m.Name+" has not reported yet whether its connections have ended")
+		return true
 	case !slices.Contains(r.toRestart(), m.Name):
 		return false
 	case r.noteMoves(m, turn):
@@ -152,6 +155,12 @@ func (r *restarter) beforeOff(m act.Member, turn *v1alpha1.RestartTurn) bool {
 	default:
 		return r.proceedIfSafe(m, turn)
 	}
+}
+
+// mayBeDrained reports whether the operator may have stopped a member in its load-balancing cluster without having seen that, as before its own
+// restart. If the turn ended now, nothing would start the member there again.
+func (r *restarter) mayBeDrained(m act.Member, turn *v1alpha1.RestartTurn) bool {
+	return m.Health.Balancer == guest.BalancerUnknown && (m.Up && m.IsUnasked() || r.Now.Sub(turn.Since.Time) <= act.DrainLimit)
 }
 
 // proceedIfSafe is proceed for a member that may have an obstacle. It reports whether the turn lasts.

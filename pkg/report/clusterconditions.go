@@ -76,10 +76,8 @@ func formed(in *Input, s *v1alpha1.GuestClusterStatus, next plan.Wait) status.Fa
 	if c == nil {
 		return in.formedUnseen(next)
 	}
-	for _, m := range in.Clustering.Members {
-		if fact := in.nodeUp(c, m); fact.Status != metav1.ConditionTrue {
-			return fact
-		}
+	if fact := in.nodesUp(c); fact.Status != metav1.ConditionTrue {
+		return fact
 	}
 	if lost := failover.LostAccounts(in.Clustering, in.Guests); lost != "" {
 		return status.False(v1alpha1.ReasonAccountLost, lost)
@@ -121,6 +119,18 @@ func adviceOn(n guest.Node, windows guest.Member) string {
 	default:
 		return ""
 	}
+}
+
+// nodesUp reports the first member that is not up. One that has yet to join waits for the others, so a person's problem with those comes first.
+func (in *Input) nodesUp(c *guest.Cluster) status.Fact {
+	first := status.True(v1alpha1.ReasonSucceeded, "")
+	for _, m := range in.Clustering.Members {
+		fact := in.nodeUp(c, m)
+		if first.Status == metav1.ConditionTrue || first.Reason == v1alpha1.ReasonJoining && fact.Status != metav1.ConditionTrue && fact.Reason.Actor() == v1alpha1.ActorUser {
+			first = fact
+		}
+	}
+	return first
 }
 
 func (in *Input) nodeUp(c *guest.Cluster, m failover.Member) status.Fact {
@@ -322,6 +332,14 @@ func startGroup(c *guest.Cluster, group string) string {
 	return fmt.Sprintf("bring it online in %s (Start-ClusterGroup '%s')", c.Name, group)
 }
 
+// resumeFirst is the beginning of the advice for a group on a paused node, where Windows brings nothing online.
+func resumeFirst(c *guest.Cluster, g guest.Group) string {
+	if owner, _ := c.Node(g.OwnerNode); owner.State == guest.NodePaused {
+		return "resume its owner " + strings.ToUpper(owner.Name) + " (Resume-ClusterNode) or move the role, and then "
+	}
+	return ""
+}
+
 func (in *Input) roleOnline(c *guest.Cluster, r failover.Role) status.Fact {
 	name := r.Name
 	group, ok := r.GroupIn(c)
@@ -330,6 +348,7 @@ func (in *Input) roleOnline(c *guest.Cluster, r failover.Role) status.Fact {
 	if r.IsExternal() {
 		start = "start it with the tools of its application"
 	}
+	start = resumeFirst(c, group) + start
 	switch {
 	case r.Lost(c) != "":
 		return status.False(v1alpha1.ReasonRoleLost, r.Lost(c))

@@ -6,7 +6,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/health"
 	"guestclustering.io/operator/pkg/execute"
+	"guestclustering.io/operator/pkg/guest"
 	"guestclustering.io/operator/pkg/plan"
 	"guestclustering.io/operator/pkg/status"
 )
@@ -69,9 +71,21 @@ func (in *Input) causeOfWait(f status.Findings) v1alpha1.ConditionType {
 	return ""
 }
 
-// anActWaits reports whether a restart, a change of networks or a removal has yet to begin with its next member.
+// anActWaits reports whether a restart, a change of networks, a removal or a join has yet to begin with its next member.
 func (in *Input) anActWaits() bool {
-	return in.Restart != nil && in.Restart.State == v1alpha1.RestartWaiting || in.Rollout != nil && in.Rollout.State == v1alpha1.RolloutChanging || in.allLeavingWait()
+	return in.Restart != nil && in.Restart.State == v1alpha1.RestartWaiting || in.Rollout != nil && in.Rollout.State == v1alpha1.RolloutChanging ||
+		in.allLeavingWait() || in.aNodeWaits()
+}
+
+// aNodeWaits reports whether the operator has no step for the members, while one has yet to leave the failover cluster, or only to join it.
+func (in *Input) aNodeWaits() bool {
+	v := in.health()
+	return v.Cluster != nil && len(in.MemberPlan.Steps) == 0 && slices.ContainsFunc(v.Members, func(m health.Member) bool {
+		if m.Leaves {
+			return m.Node == guest.NodeUp && !m.RunsSetUp
+		}
+		return m.Answers() && m.SetUp && m.Node == "" && len(v.NodesAway()) > 0
+	})
 }
 
 // informing returns the conditions that do not affect Ready.

@@ -179,7 +179,10 @@ func startNodes(r *run, gc *v1alpha1.GuestCluster, _ string) {
 	}
 }
 
-func startRoles(r *run, gc *v1alpha1.GuestCluster, _ string) {
+func startRoles(r *run, gc *v1alpha1.GuestCluster, message string) {
+	if strings.Contains(message, "Resume-ClusterNode") {
+		onNamed((*hosts).ResumeNode)(r, gc, message)
+	}
 	for _, role := range r.cluster().Roles {
 		for _, m := range gc.Status.Members {
 			if role.State != "Online" && m.Name == role.Owner {

@@ -135,7 +135,8 @@ func (a *adviser) follow(r *run, gc *v1alpha1.GuestCluster, stall *metav1.Condit
 	if now := stall.Reason + stall.LastTransitionTime.String(); now != a.stall {
 		a.stall, a.next = now, time.Now().Add(hesitates)
 	}
-	if time.Now().Before(a.next) {
+	// The status says that the operator waits for an updating run.
+	if time.Now().Before(a.next) || a.followed[stall.Reason+stall.Message] > 0 && r.isUpdating() {
 		return true
 	}
 	if a.followed == nil {

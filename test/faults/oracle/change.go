@@ -14,6 +14,7 @@ type change struct {
 	hypervsim.Change
 	before, after inventory
 	objects       objects
+	drained       string
 }
 
 // touch is what a change did to one thing.
@@ -147,14 +148,15 @@ func permitsRestarts(gc *v1alpha1.GuestCluster) bool {
 	return gc.Spec.RestartsMembers() || gc.Annotations[v1alpha1.AnnotationRestart] != "" || gc.Spec.NetworkLoadBalancing() != nil && gc.Status.Restart.IsBegun()
 }
 
-// isRestart reports whether a VM shuts down cleanly in a guest cluster that permits restarts, while all its other members run.
+// isRestart reports whether a VM shuts down cleanly in a guest cluster that permits restarts, while all its other members run. A drained
+// one has no clients to lose, so another may have failed since the drain.
 func (c change) isRestart(t touch) bool {
 	gc, ok := c.owner(t).Object.(*v1alpha1.GuestCluster)
 	if !ok || !permitsRestarts(gc) || !strings.HasPrefix(c.Effect, "shutting down VM ") {
 		return false
 	}
 	for key := range c.before.all(kindVM) {
-		if c.before.stampOf(key).UID == string(gc.UID) && !c.before.runs(key) {
+		if c.before.stampOf(key).UID == string(gc.UID) && !c.before.runs(key) && t.key != c.drained {
 			return false
 		}
 	}

@@ -5,6 +5,7 @@ package oracle
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -37,6 +38,8 @@ type Oracle struct {
 	// latest has the key of what the operator last created with a name, unless it has removed that.
 	latest map[string]string
 	counts map[string]int
+	// drained is the ID of the VM that the operator has just stopped in its load-balancing cluster.
+	drained string
 	// happened has what may happen only once.
 	happened map[string]bool
 	// migration is the operator's latest.
@@ -188,7 +191,12 @@ func (o *Oracle) beginBatch(b hostagent.Batch) func(hypervsim.Change) {
 	return func(c hypervsim.Change) {
 		o.mu.Lock()
 		defer o.mu.Unlock()
-		o.judge(change{c, inventoryOf(c.Before), inventoryOf(c.After), all})
+		o.judge(change{c, inventoryOf(c.Before), inventoryOf(c.After), all, o.drained})
+		if c.Cmdlet == "Stop-NlbClusterNode" {
+			o.drained = c.VMID
+		} else if strings.HasPrefix(c.Effect, "shutting down VM ") {
+			o.drained = ""
+		}
 		if o.OnChange != nil {
 			o.OnChange(c)
 		}

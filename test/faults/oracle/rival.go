@@ -24,7 +24,7 @@ func (o *Oracle) beginRivalBatch(b hostagent.Batch) func(hypervsim.Change) {
 	return func(c hypervsim.Change) {
 		o.mu.Lock()
 		defer o.mu.Unlock()
-		o.judgeRival(change{c, inventoryOf(c.Before), inventoryOf(c.After), o.currentObjects()})
+		o.judgeRival(change{c, inventoryOf(c.Before), inventoryOf(c.After), o.currentObjects(), ""})
 	}
 }
 

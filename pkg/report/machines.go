@@ -126,6 +126,10 @@ func (in *Input) memberAway(m v1alpha1.MemberStatus, next plan.Wait) status.Fact
 	case "Off", "Stopping":
 		return in.memberOff(m)
 	default:
+		// What else waits may be waiting for this member.
+		if i := slices.IndexFunc(in.Plan.Waits, func(w plan.Wait) bool { return w.Until == plan.UntilRoom && mentions(w.Message, m.Name) }); i >= 0 {
+			next = in.Plan.Waits[i]
+		}
 		return status.False(next.Reason, next.Message)
 	}
 }

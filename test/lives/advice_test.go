@@ -25,6 +25,7 @@ var advice = map[v1alpha1.Reason][]remedy{
 	v1alpha1.ReasonWaitingForPowerOff:      {restartMembers},
 	v1alpha1.ReasonInvalidSpec:             {takeEditsBack},
 	v1alpha1.ReasonNotSupported:            {takeEditsBack},
+	v1alpha1.ReasonWaitingForHost:          {takeEditsBack},
 	v1alpha1.ReasonInUse:                   {moveOthersRoles, equalizeBuilds},
 	v1alpha1.ReasonMemberLost:              {replaceNamed},
 	v1alpha1.ReasonAccountLost:             {replaceNamed},

@@ -1,6 +1,7 @@
 package lives_test
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -58,7 +59,7 @@ func (r *run) settle(hesitates time.Duration) bool {
 			finishPatching(r, gc)
 			finished = time.Now()
 		}
-		switch stall := holds(gc, v1alpha1.ConditionStalled); {
+		switch stall := cmp.Or(holds(gc, v1alpha1.ConditionStalled), lacksRoom(gc)); {
 		case r.manager.IsReplaced():
 		case isAtRest(gc) && r.areOthersAtRest():
 			if time.Since(changed) >= steady {
@@ -71,6 +72,14 @@ func (r *run) settle(hesitates time.Duration) bool {
 			return false
 		}
 	}
+}
+
+// lacksRoom returns the condition that asks for room on the hosts, or nil. It is Stalled only after two hours, and people do not wait for that.
+func lacksRoom(gc *v1alpha1.GuestCluster) *metav1.Condition {
+	if c := meta.FindStatusCondition(gc.Status.Conditions, string(v1alpha1.ConditionReady)); c != nil && strings.Contains(c.Message, "for room, or request less") {
+		return c
+	}
+	return nil
 }
 
 // isUpdating reports whether Cluster-Aware Updating runs. It can wait an hour for each node.

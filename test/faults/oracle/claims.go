@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"guestclustering.io/operator/api/v1alpha1"
+	"guestclustering.io/operator/internal/request"
 	"guestclustering.io/operator/pkg/hypervsim"
 )
 
@@ -171,8 +172,11 @@ func (t truth) whyNotServing(gc *v1alpha1.GuestCluster, roles []string) string {
 // member that works keeps its last known state for longer.
 func (t truth) mayLag(o object, condition v1alpha1.ConditionType, usual time.Duration) time.Duration {
 	gc, ok := o.Object.(*v1alpha1.GuestCluster)
-	if !ok || condition != v1alpha1.ConditionAvailable || gc.Spec.Failover() == nil {
+	switch {
+	case !ok || gc.Spec.Failover() == nil:
 		return usual
+	case condition != v1alpha1.ConditionAvailable:
+		return usual + t.readsForRequest(gc)
 	}
 	cluster := t.clusterOf(gc)
 	away := slices.DeleteFunc(t.parts(cluster, kindNode), func(n hypervsim.Thing) bool { return text(n, "state") == "Up" })
@@ -183,6 +187,17 @@ func (t truth) mayLag(o object, condition v1alpha1.ConditionType, usual time.Dur
 		return usual
 	}
 	return 10 * time.Minute
+}
+
+// readsForRequest returns how long the reading for a new request can hold the status up: until a host that has just failed times out.
+func (t truth) readsForRequest(gc *v1alpha1.GuestCluster) time.Duration {
+	isNew := func(k request.Kind) bool { return k.In(gc) != "" && k.In(gc) != k.Last(&gc.Status).Value }
+	for _, host := range t.all(kindHost) {
+		if !is(host, "powered") && (isNew(request.Move) || isNew(request.Quarantine)) {
+			return 30 * time.Second
+		}
+	}
+	return 0
 }
 
 func (t truth) whyNotAvailable(gc *v1alpha1.GuestCluster) string {

@@ -164,11 +164,14 @@ func (r *run) judgeRequests(a act) {
 	}
 }
 
-// wasRestoredWithout reports whether the guest cluster was restored between two times from a manifest that lacked a request.
+// wasRestoredWithout reports whether the guest cluster was restored between two times, and lacked a request before it took the VMs over.
 func (h *history) wasRestoredWithout(a act, request string, from, to time.Time) bool {
-	versions := h.during(from, to)
+	versions, awaitsTakeOver := h.during(from, to), false
 	for i := 1; i < len(versions); i++ {
-		if versions[i].UID != versions[i-1].UID && versions[i].Annotations[requestKeys[a]] != request {
+		v := versions[i]
+		isNew := v.UID != versions[i-1].UID
+		awaitsTakeOver = isNew || awaitsTakeOver && v.Status.TakeOver == nil
+		if awaitsTakeOver && v.Annotations[requestKeys[a]] != request {
 			return true
 		}
 	}

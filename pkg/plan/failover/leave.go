@@ -154,10 +154,19 @@ func (p *planner) isIn(m Member) (plan.Wait, bool) {
 	if !others.hasCompleteLists() {
 		return p.stateUnknown(), true
 	}
-	if p.seen.Cluster != nil {
-		if _, in := p.nodeOf(m, p.seen.Cluster); in {
-			return plan.Wait{Reason: v1alpha1.ReasonEvicting, Message: "the operator removes " + m.Name + " once it has left failover cluster " + p.want.ClusterName}, true
-		}
+	if p.seen.Cluster == nil {
+		return plan.Wait{}, false
+	}
+	return p.isListed(m, p.seen.Cluster)
+}
+
+// isListed is isIn for a failover cluster that has answered.
+func (p *planner) isListed(m Member, c *guest.Cluster) (plan.Wait, bool) {
+	if _, in := p.nodeOf(m, c); in {
+		return plan.Wait{Reason: v1alpha1.ReasonEvicting, Message: "the operator removes " + m.Name + " once it has left failover cluster " + p.want.ClusterName}, true
+	}
+	if p.want.Domain != nil && p.seen.Directory == nil && p.mayBeDownNode(m, c) {
+		return plan.Wait{Reason: v1alpha1.ReasonObservationIncomplete, Until: plan.UntilKnown, Message: "looking up the computer account of " + m.Name + " in " + p.want.Domain.Name}, true
 	}
 	return plan.Wait{}, false
 }

@@ -189,10 +189,19 @@ func (p *planner) nodeOf(m Member, c *guest.Cluster) (guest.Node, bool) {
 	case ok && isNode(g):
 		return n, true
 	case p.want.Domain != nil:
-		return n, m.HasJoined()
+		// Someone else's node would have the computer account.
+		_, hasAccount := account(p.seen.Directory, m.Name)
+		return n, m.HasJoined() || p.mayBeDownNode(m, c) && p.seen.Directory != nil && !hasAccount
 	default:
 		return n, m.SetUp && !(ok && n.TakesPart())
 	}
+}
+
+// mayBeDownNode reports whether a member that is set up does not answer, and the cluster misses a node of its name.
+func (p *planner) mayBeDownNode(m Member, c *guest.Cluster) bool {
+	n, in := c.Node(m.Name)
+	_, answers := answer(m, p.seen)
+	return in && m.SetUp && !answers && !n.TakesPart()
 }
 
 // isMember reports whether a node is one of the members.

@@ -64,7 +64,9 @@ func (in *Input) conditions(s v1alpha1.GuestClusterStatus) status.Findings {
 func (in *Input) causeOfWait(f status.Findings) v1alpha1.ConditionType {
 	for _, t := range f.Declared {
 		part := f.Parts[t]
-		if actor := part.Reason.Actor(); part.Status == metav1.ConditionFalse && (actor == v1alpha1.ActorUser || actor == v1alpha1.ActorPlatformTeam) && in.anActWaits() {
+		needsPerson := part.Reason.Actor() == v1alpha1.ActorUser || part.Reason.Actor() == v1alpha1.ActorPlatformTeam
+		// A change that applies at the next start holds up no act.
+		if part.Status == metav1.ConditionFalse && needsPerson && part.Reason != v1alpha1.ReasonWaitingForPowerOff && in.anActWaits() {
 			return t
 		}
 	}

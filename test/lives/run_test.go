@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -49,6 +50,8 @@ type run struct {
 	commits []*v1alpha1.GuestCluster
 	// requests counts those that were made, so that each differs.
 	requests int
+	// lastEvent is when the last event happened, in nanoseconds.
+	lastEvent atomic.Int64
 	// lostVM is the ID of a VM that someone has removed.
 	lostVM string
 	// earlierNamespaces has the UIDs of the namespace in the Kubernetes clusters that are lost.
@@ -69,7 +72,7 @@ func live(t *testing.T, l life) outcome {
 	r := &run{life: l}
 	world.Run(t, func(w *world.World) {
 		r.World = w
-		r.oracle = oracle.WatchAndReport(w, func(violation string) { r.find(kindOf(violation), "%s", violation) })
+		r.oracle = oracle.WatchAndReport(w, r.onViolation)
 		r.oracle.OnChange = r.history.addChange
 		r.startManager()
 		r.begin()
@@ -152,7 +155,16 @@ func (r *run) happen(e event) {
 	err := happenings[e.What].do(r, member)
 	if r.history.note("%s (%s): %v", e.What, member.Name, err); err == nil {
 		r.outcome.Happened = append(r.outcome.Happened, e.What)
+		r.lastEvent.Store(time.Now().UnixNano())
 	}
+}
+
+// onViolation takes what an oracle of `make faults` finds. No one can know of a member that fails while the call that stops another is on its way.
+func (r *run) onViolation(violation string) {
+	if strings.HasPrefix(violation, "Stop-ClusterResource ") && time.Since(time.Unix(0, r.lastEvent.Load())) < time.Second/2 {
+		return
+	}
+	r.find(kindOf(violation), "%s", violation)
 }
 
 func (r *run) later(after time.Duration, do func()) {

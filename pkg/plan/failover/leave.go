@@ -149,7 +149,7 @@ func (p *planner) isIn(m Member) (plan.Wait, bool) {
 		}
 		// A cluster is formed only when all members have answered. So a member that does not answer is not a node if no other member is
 		// one.
-		others.want.Members = slices.DeleteFunc(slices.Clone(p.want.Members), func(o Member) bool { return o.Name == m.Name })
+		others.want.Members = p.othersToAsk(m)
 	}
 	if !others.hasCompleteLists() {
 		return p.stateUnknown(), true
@@ -158,6 +158,16 @@ func (p *planner) isIn(m Member) (plan.Wait, bool) {
 		return plan.Wait{}, false
 	}
 	return p.isListed(m, p.seen.Cluster)
+}
+
+// othersToAsk returns the other members whose answers show whether a cluster was formed with a member. A replacement makes do with those that run:
+// one whose VM is lost can be replaced only afterwards.
+func (p *planner) othersToAsk(m Member) []Member {
+	others := slices.DeleteFunc(slices.Clone(p.want.Members), func(o Member) bool { return o.Name == m.Name })
+	if running := slices.DeleteFunc(slices.Clone(others), func(o Member) bool { return !o.Up }); m.Replaced && len(running) > 0 {
+		return running
+	}
+	return others
 }
 
 // isListed is isIn for a failover cluster that has answered.

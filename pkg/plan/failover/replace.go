@@ -69,12 +69,13 @@ func (c Clustering) FailedRole(in *guest.Cluster) string {
 	return ""
 }
 
-// IsEvicted reports whether a member is certainly no node.
+// IsEvicted reports whether a member that is to be replaced is certainly no node.
 func IsEvicted(want Clustering, seen *guest.Snapshot, m Member) bool {
 	if seen == nil {
 		return !want.Clustered || want.ClusterID == "" && !slices.ContainsFunc(want.Members, func(o Member) bool { return o.SetUp })
 	}
 	p := planner{want: want, seen: seen}
+	m.Replaced = true
 	_, in := p.isIn(m)
 	return !in
 }

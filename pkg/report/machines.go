@@ -126,12 +126,16 @@ func (in *Input) memberAway(m v1alpha1.MemberStatus, next plan.Wait) status.Fact
 	case "Off", "Stopping":
 		return in.memberOff(m)
 	default:
-		// What else waits may be waiting for this member.
-		if i := slices.IndexFunc(in.Plan.Waits, func(w plan.Wait) bool { return w.Until == plan.UntilRoom && mentions(w.Message, m.Name) }); i >= 0 {
-			next = in.Plan.Waits[i]
-		}
-		return status.False(next.Reason, next.Message)
+		return in.memberMissing(m, next)
 	}
+}
+
+// memberMissing returns the fact for a member without a VM. A lack of room comes first, because whatever else waits may be waiting for the member.
+func (in *Input) memberMissing(m v1alpha1.MemberStatus, next plan.Wait) status.Fact {
+	if i := slices.IndexFunc(in.Plan.Waits, func(w plan.Wait) bool { return w.Until == plan.UntilRoom && mentions(w.Message, m.Name) }); i >= 0 {
+		next = in.Plan.Waits[i]
+	}
+	return status.False(next.Reason, next.Message)
 }
 
 // memberOff returns the fact for a member whose VM is off, or shuts down.

@@ -53,12 +53,13 @@ func hiding(fault action) action {
 	}
 }
 
-// slowToShow returns a fault that only the failover cluster reports, and that makes its answers slow. The operator must first wait for a timeout.
+// slowToShow returns a fault that only the failover cluster reports, and that makes its answers slow. The member itself tells in its turn, at
+// every fifth poll, and the oracles allow two polls anyway.
 func slowToShow(fault action) action {
 	return func(r *run, m member) error {
 		err := fault(r, m)
 		if err == nil {
-			r.later(time.Minute, r.blind())
+			r.later(3*r.PollInterval, r.blind())
 		}
 		return err
 	}

@@ -127,15 +127,19 @@ func (w *World) roleOffers(c *failover.Cluster, g *failover.Group) []Offer {
 	return all
 }
 
+// runsOn reports whether a role runs on a node. It still does while the VM stands still at the end of a live migration.
+func runsOn(n *failover.Node, g *failover.Group) bool {
+	migrates := machineOf(n).standsStill() && g.State() == failover.GroupOnline && (g.Owner == n || g.Type == failover.ScaleOutFileServerRole)
+	return migrates || g.ServedBy(n) && n.Serves()
+}
+
 // serves reports whether clients get a role from a node.
 func serves(n *failover.Node, g *failover.Group) bool {
-	m := machineOf(n)
-	migrates := m.standsStill() && g.State() == failover.GroupOnline && (g.Owner == n || g.Type == failover.ScaleOutFileServerRole)
-	if !migrates && (!g.ServedBy(n) || !n.Serves()) {
+	if !runsOn(n, g) {
 		return false
 	}
 	own := addressesOf(g)
-	return slices.ContainsFunc(m.clientAddresses(), func(a windows.Address) bool { return len(own) == 0 || slices.ContainsFunc(own, a.Prefix.Contains) })
+	return slices.ContainsFunc(machineOf(n).clientAddresses(), func(a windows.Address) bool { return len(own) == 0 || slices.ContainsFunc(own, a.Prefix.Contains) })
 }
 
 // addressesOf returns the addresses of a group that are online.

@@ -386,11 +386,11 @@ func smbShares(c *call) []object {
 		record{"name": "IPC$", "scopename": "*", "path": "", "special": true, "continuouslyavailable": false},
 	}
 	n := c.w.services.node(c.guest.machine)
-	if n == nil || !n.Serves() {
+	if n == nil {
 		return out
 	}
 	for _, g := range n.Cluster().Groups {
-		if !g.ServedBy(n) {
+		if !runsOn(n, g) {
 			continue
 		}
 		for _, s := range g.Shares {

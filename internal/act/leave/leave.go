@@ -42,8 +42,8 @@ func (a Act) Decide(v act.View) act.Outcome {
 		out.MemberPlan.Later = append(out.MemberPlan.Later, v.Health.Upgrades(m.Name)...)
 		switch until := v.AwaitsWith(act.Leave, m); {
 		case m.Name != next:
+		// A member that was never set up does not wait: it is no node, and the other act may be waiting for its answer.
 		case until != "" && m.SetUp:
-			// One that was never set up does not wait: it is no node, and the other act may be waiting for its answer.
 			out.MemberPlan.Add(act.WaitFor(v1alpha1.ReasonEvicting, "the operator removes "+m.Name+" once "+until))
 		case m.IsIdle():
 			delete(out.Orders, next)

@@ -38,11 +38,6 @@ func (r Role) Build() (build string, known bool) {
 	return build, owner.Reported || build == "" && !r.ForeignInstance
 }
 
-// MayDowngrade says why a move to a member could take SQL Server back to a lower build, or returns "".
-func (r Role) MayDowngrade(member string) string {
-	return cmp.Or(r.lowerBuild(member), r.unknownBuild(member))
-}
-
 // lowerBuild says that a member certainly has a lower build than the role runs with, or returns "".
 func (r Role) lowerBuild(member string) string {
 	active, known := r.Build()
